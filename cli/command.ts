@@ -1,3 +1,4 @@
+// Parses the command line of `arpeggio` (`run`, `check`, `from-celery`, `help`, `version`) into a typed `Command`.
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { errorText } from '#core/base/error-text.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
@@ -10,7 +11,7 @@ export type Output = (typeof outputs)[number];
 const graphs = ['text', 'mermaid', 'none'] as const;
 export type GraphStyle = (typeof graphs)[number];
 
-/** What is to be done, as the command line says. */
+/** A parsed command line. */
 export type Command =
   | { readonly does: 'Help'; readonly about: string | undefined }
   | { readonly does: 'Version' }
@@ -22,25 +23,25 @@ export interface RunCommand {
   readonly does: 'Run';
   /** `-` for stdin. */
   readonly file: string;
-  /** The file is a pulled run, and only what did not succeed on the cluster runs. */
+  /** The file is a run saved by `kubectl arpeggio pull`. Only the tasks that did not succeed on the cluster are run. */
   readonly isPulled?: true;
   readonly tasks: readonly string[];
-  /** As after `celery -A`. */
+  /** The Celery app, as for `celery -A`. */
   readonly app?: string;
   readonly python?: string;
-  /** A task of Python that raises stops in pdb. */
+  /** Opens pdb when a Python task raises. */
   readonly stopsAtExceptions?: boolean;
-  /** Of the Workflow, where the file holds several. */
+  /** The name of the Workflow to run, if the file has several. */
   readonly name: string | undefined;
-  /** Each `NAME=VALUE` for the parameters of a template. */
+  /** The values of template parameters, each as `NAME=VALUE`. */
   readonly parameters?: readonly string[];
-  /** The day or time for which a CronWorkflow runs. */
+  /** The scheduled day or time for which a CronWorkflow runs. */
   readonly at?: string;
-  /** Tasks with `cache` run in any case. */
+  /** Runs tasks with `cache` even if a result is cached. */
   readonly noCache?: true;
-  /** Keeps the cache from one run to the next. */
+  /** The file that persists the cache between runs. */
   readonly cacheFile?: string;
-  /** Tasks at once; undefined for as many as there are processors. */
+  /** Maximum number of concurrent tasks. Defaults to the number of processors. */
   readonly concurrency: number | undefined;
   readonly output: Output;
   readonly isQuiet: boolean;
@@ -51,7 +52,7 @@ export interface CheckCommand {
   readonly does: 'Check';
   readonly files: readonly string[];
   readonly tasks: readonly string[];
-  /** As after `celery -A`. */
+  /** The Celery app, as for `celery -A`. */
   readonly app?: string;
   readonly python?: string;
   readonly graph: GraphStyle;
@@ -62,11 +63,11 @@ export interface FromCeleryCommand {
   readonly does: 'FromCelery';
   /** `-` for stdin. */
   readonly file: string;
-  /** Of the Workflow; undefined for the name of the file. */
+  /** The name of the Workflow. Defaults to the name of the file. */
   readonly name: string | undefined;
-  /** Present if the canvas was written for RabbitMQ, whose priorities count the other way round. */
+  /** Set if the canvas was written for RabbitMQ, whose priorities are in the opposite order. */
   readonly isForRabbit?: true;
-  /** Present if the entries of `beat_schedule` are wanted, as CronWorkflows. */
+  /** Set to convert the entries of `beat_schedule` to CronWorkflows. */
   readonly isForBeat?: true;
 }
 
@@ -102,11 +103,11 @@ const fromCeleryOptions = {
   beat: flag,
   'no-color': flag,
 } as const;
-/** What each command takes, as `parseArgs` reads it. */
+/** The options of each command, in the format of `parseArgs`. */
 export const commandOptions = { run: runOptions, check: checkOptions, 'from-celery': fromCeleryOptions } as const;
 const commands = [...Object.keys(commandOptions), 'help', 'version'];
 
-/** Throws `Unusable`, whose message names the argument and the way out. */
+/** Throws `Unusable` with a message that names the bad argument and how to fix it. */
 export function parseCommand(argv: readonly string[]): Command {
   const [word, ...rest] = argv;
   switch (word) {

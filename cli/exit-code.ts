@@ -1,14 +1,14 @@
-/** How `arpeggio` ends; scripts may rely on these. */
+/** The exit codes of `arpeggio`. Scripts may rely on them. */
 export const exitCodes = {
-  /** The workflow succeeded; the file is valid. */
+  /** The workflow succeeded, or the checked files are valid. */
   Succeeded: 0,
   /** The workflow failed. */
   Failed: 1,
   /** The command line, a file or a task module cannot be used; nothing was run. */
   Unusable: 2,
-  /** `--timeout` passed; as timeout(1). */
+  /** `--timeout` expired. timeout(1) uses the same code. */
   TimedOut: 124,
-  /** Cancelled, by Ctrl-C or by the file's own `cancel`. */
+  /** Cancelled by Ctrl-C, or by `cancel` in the spec. */
   Cancelled: 130,
   /** Cancelled by SIGTERM. */
   Terminated: 143,
@@ -16,7 +16,7 @@ export const exitCodes = {
 
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
-/** What was asked for cannot be done as asked; the message says why and the way out. */
+/** A usage error: the command cannot run with these arguments or files. The message says why, and how to fix it. */
 export class Unusable extends Error {
   override readonly name = 'Unusable';
 }

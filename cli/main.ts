@@ -1,7 +1,9 @@
+// Entry point of the `arpeggio` command. The rest of the program is imported only after stdout has been reserved,
+// because that may re-execute the process.
 import { keepStdoutForResult } from './own-stdout.ts';
 
 const argv = process.argv.slice(2);
 keepStdoutForResult(argv);
 const { performCommand } = await import('./perform-command.ts');
-// Not process.exit: what was written to a pipe must be read first.
+// `process.exit` could cut off output that a pipe has not read yet.
 process.exitCode = await performCommand(argv);

@@ -1,22 +1,26 @@
+// Reserves stdout for the result of `arpeggio run`, by redirecting everything that tasks print to stderr.
 import { existsSync, writeSync } from 'node:fs';
 import { url as debuggerUrl } from 'node:inspector';
 
 /**
- * The result of a run stands alone on stdout, and tasks may write there past everything that JavaScript can put in their way: a
- * child with `stdio: "inherit"` does, and `fs.writeSync(1, …)`. So the process begins again, as the same process, with the stdout
- * of the command at another descriptor and stderr at 1. Only a shell can do that: Node duplicates descriptors for children alone.
+ * The file descriptor of the original stdout. Tasks can write to descriptor 1 in ways that JavaScript cannot intercept,
+ * such as `fs.writeSync(1, …)` or a child with `stdio: "inherit"`. So the process re-executes itself with the original
+ * stdout at this descriptor, and stderr at 1. That needs a shell, because Node duplicates descriptors only for child
+ * processes.
  */
 const resultDescriptor = 3;
 const shell = '/bin/sh';
 const exchange = `exec "$0" "$@" ${resultDescriptor}>&1 1>&2`;
-/** Tells the process that it has begun again; holds the part of the environment that some shells drop. */
+/**
+ * The environment variable that marks the re-executed process. It carries the variables that some shells would drop.
+ */
 const mark = 'ARPEGGIO_RUN_ENVIRONMENT';
 
-/** Does not return where the process begins again. To be called before anything large is loaded. */
+/** Re-executes the process if necessary, and then does not return. Call it before any large module is loaded. */
 export function keepStdoutForResult(argv: readonly string[]): void {
-  // Descriptors beyond stderr end with this beginning, and a shell's <(…) is one.
+  // Re-executing closes all descriptors above stderr, including those of the shell's process substitution, `<(…)`.
   const readsDescriptor = argv.some((word) => /^\/(?:dev|proc\/self)\/fd\//.test(word));
-  // A debugger would lose the process.
+  // An attached debugger would lose its connection.
   const isWatched = debuggerUrl() !== undefined;
   const isNeeded = argv[0] === 'run' && process.env[mark] === undefined && !readsDescriptor && !isWatched;
   if (!isNeeded || process.execve === undefined || process.platform === 'win32' || !existsSync(shell)) return;
@@ -28,7 +32,10 @@ export function keepStdoutForResult(argv: readonly string[]): void {
   });
 }
 
-/** How to write to the stdout of the command; undefined where that is still this process's own. Called once. */
+/**
+ * Returns a function that writes to the original stdout, or undefined if the process was not re-executed. Call it only
+ * once.
+ */
 export function resultWriter(): ((text: string) => void) | undefined {
   const environment = process.env[mark];
   if (environment === undefined) return undefined;
@@ -39,7 +46,9 @@ export function resultWriter(): ((text: string) => void) | undefined {
 
 const patienceMs = 5;
 
-/** Whoever reads may be slow, or have stopped reading, as head does. */
+/**
+ * Writes all bytes. Waits for a slow reader, and gives up silently if the reader has closed the pipe, as `head` does.
+ */
 function writeWhole(bytes: Buffer): void {
   for (let at = 0; at < bytes.length;) {
     try {

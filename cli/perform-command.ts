@@ -1,3 +1,5 @@
+// Dispatches an `arpeggio` command line to the code of its command, and turns a usage error into a message and an exit
+// code.
 import { plainText } from '#core/base/plain-text.ts';
 import { performCheck } from './check/check-command.ts';
 import { commandOptions, parseCommand, type Command } from './command.ts';
@@ -31,7 +33,7 @@ async function perform(command: Command, terminal: Terminal): Promise<ExitCode> 
   }
 }
 
-/** Does what the command line says. */
+/** Parses the arguments, runs the command, and returns its exit code. */
 export async function performCommand(argv: readonly string[]): Promise<ExitCode> {
   const mayColour = !argv.includes('--no-color');
   const terminal = openTerminal(mayColour);

@@ -1,4 +1,7 @@
-/** What `--help` says, by command; the first is what `arpeggio` alone says. */
+/**
+ * The `--help` text of each `arpeggio` command. The entry with the empty key is printed for `arpeggio` without a
+ * command.
+ */
 export const usages = {
   '': `arpeggio — run and check Workflows of arpeggio.dev without a cluster
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 
-/** Set where a program is one file, without a package.json beside it. */
+/** Defined at build time when the program is bundled into a single file, which has no package.json beside it. */
 declare const ARPEGGIO_VERSION: string | undefined;
 
-/** The version of this program, from the package.json above it. */
+/** Returns the version of the CLI: the one built into the bundle, or else the one in package.json. */
 export function version(): string {
   if (typeof ARPEGGIO_VERSION === 'string') return ARPEGGIO_VERSION;
   const file = new URL('../package.json', import.meta.url);

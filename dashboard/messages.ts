@@ -1,20 +1,19 @@
-/**
- * What the dashboard's server tells its page. Rows are flat and small, because the page may hold 10,000 of them. The page
- * reads single objects, logs and dead letters through the server from the Kubernetes API, with the caller's own token.
- */
+// The types that the dashboard's server sends to the browser: the session, and the rows of the live lists. Rows are
+// flat and small, because the page may hold 10,000 of them. The page reads single objects, logs and dead letters from
+// the Kubernetes API instead, through the server and with the user's own token.
 
 import type { PoolSeen, QueueSeen } from '#core/why/why.ts';
 
-/** Who is signed in, and where he may look. */
+/** The signed-in user, and what they may see and change. */
 export interface Session {
   readonly user: string;
-  /** The namespaces in which the caller may list Workflows, TaskQueues or WorkerPools. */
+  /** The namespaces in which the user may list Workflows, TaskQueues or WorkerPools. */
   readonly namespaces: readonly string[];
   readonly version: string;
   /**
-   * The namespaces in which the caller may change objects of a kind, or send dead letters again. The page hides actions
-   * that he may not take. Without this it offers them, and shows the refusal. `poolSizes` is the right to `kubectl scale`,
-   * and `newWorkflows` that to create Workflows.
+   * For each kind, the namespaces in which the user may change its objects, or resend dead letters. The page hides the
+   * actions that are not permitted. If this field is absent, it offers them all and shows any error. `poolSizes` is the
+   * permission for `kubectl scale`, and `newWorkflows` the permission to create Workflows.
    */
   readonly mayChange?: Readonly<
     Partial<
@@ -46,11 +45,14 @@ interface Row {
 export interface WorkflowRow extends Row {
   /** As `status.state`; `Pending` before the operator has seen the object. */
   readonly state: string;
-  /** One sentence: what it waits for or why it failed. */
+  /** One sentence that says what the run is waiting for, or why it failed. */
   readonly why?: string;
-  /** Its tasks wait for a paused or unserved queue, a pool without working pods, or a silent worker. */
+  /**
+   * Whether the run is blocked: its tasks wait for a paused or unserved queue, a pool without working pods, or an
+   * unresponsive worker.
+   */
   readonly isHeldUp?: boolean;
-  /** The TaskQueues in which they wait then. */
+  /** The TaskQueues in which the tasks of a blocked run are waiting. */
   readonly heldIn?: readonly string[];
   readonly done: number;
   readonly total: number;
@@ -59,19 +61,19 @@ export interface WorkflowRow extends Row {
   readonly step?: string;
   readonly startedAt?: string;
   readonly finishedAt?: string;
-  /** When it will probably end, from earlier runs. */
+  /** The estimated end time, based on earlier runs. */
   readonly expectedEnd?: string;
   /** As `key=value`. */
   readonly labels: readonly string[];
 }
 
-/** Numbers that are unknown are absent, never 0. */
+/** A TaskQueue in the live list. An unknown number is absent, never 0. */
 export interface QueueRow extends Row {
   readonly isReady: boolean;
   readonly isPaused: boolean;
-  /** Its canvases may run without a Workflow. */
+  /** Whether canvases that are sent to this queue may run as CanvasRuns, without a Workflow. */
   readonly hasCanvasRuns?: boolean;
-  /** What the page needs to find a cause, together with the rows of the pools. */
+  /** The observed state from which the page diagnoses problems, together with the rows of the pools. */
   readonly seen: QueueSeen;
   readonly waiting?: number;
   readonly held?: number;
@@ -79,7 +81,7 @@ export interface QueueRow extends Row {
   readonly scheduled?: number;
   readonly dead?: number;
   readonly workers?: number;
-  /** Since when the oldest task has waited. */
+  /** When the oldest waiting task began to wait. */
   readonly oldestSince?: string;
   readonly inPerSecond?: number;
   readonly outPerSecond?: number;
@@ -90,7 +92,7 @@ export interface PoolRow extends Row {
   readonly hasBeat?: boolean;
   readonly isReady: boolean;
   readonly isPaused: boolean;
-  /** What the page needs to find a cause, together with the rows of the queues. */
+  /** The observed state from which the page diagnoses problems, together with the rows of the queues. */
   readonly seen: PoolSeen;
   readonly queues: readonly string[];
   readonly desired?: number;
@@ -98,7 +100,7 @@ export interface PoolRow extends Row {
   readonly busy?: number;
   readonly min: number;
   readonly max: number;
-  /** The last decision of the autoscaler in words, and when it was made. */
+  /** The autoscaler's last decision as text, and when it was made. */
   readonly decision?: string;
   readonly decidedAt?: string;
 }
@@ -109,7 +111,7 @@ export interface WorkerRow extends Row {
   readonly isReady: boolean;
   readonly node?: string;
   readonly restarts: number;
-  /** Why it does not run, or how its last container ended. */
+  /** Why the pod is not running, or how its last container ended. */
   readonly why?: string;
 }
 
@@ -121,11 +123,14 @@ export interface Rows {
 }
 export type Topic = keyof Rows;
 
-/** One event of the stream. The first for a topic has `isWhole`: what the page held before is void. */
+/**
+ * One event of the change stream. The first event of a topic has `isWhole` set: it replaces all rows that the page had
+ * for that topic.
+ */
 export interface Change<Name extends Topic = Topic> {
   readonly topic: Name;
   readonly isWhole: boolean;
   readonly rows: readonly Rows[Name][];
-  /** The UIDs of rows that are gone. */
+  /** The UIDs of the rows that were removed. */
   readonly gone: readonly string[];
 }

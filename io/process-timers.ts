@@ -1,3 +1,4 @@
+// The real implementation of `Timers`, which tests replace with virtual time, and a sleep that can be aborted.
 import type { Timers } from '#core/base/timers.ts';
 
 /** The longest delay of a timer in Node, about 24 days. */

@@ -1,6 +1,8 @@
+// Translates network, DNS and TLS errors into a condition reason and a message that tells the user what to fix. The
+// clients for Redis, RabbitMQ and S3 share these rules.
 import { errorText } from '#core/base/error-text.ts';
 
-/** What is wrong with a server, with the reason for a condition. */
+/** What is wrong with a server. `reason` is used in a status condition. */
 export interface ServerFailure {
   readonly reason:
     | 'HostNotAllowed'
@@ -9,19 +11,19 @@ export interface ServerFailure {
     | 'NotPermitted'
     | 'UnsupportedServer'
     | 'WritesRefused';
-  /** For a person, with a way to solve the problem. Names the server, but never an account's secret. */
+  /** For users, with advice. Names the server, but never a secret. */
   readonly message: string;
 }
 
-/** The text for users of the errors that `fits` matches. */
+/** Maps the errors that match a pattern to a reason and a message for users. */
 export interface FailureRow<Address> {
   readonly fits: RegExp;
   readonly reason: ServerFailure['reason'];
-  /** `said` is what the server or the system said. */
+  /** The second argument is the error text of the server or the system. */
   readonly says: (address: Address, said: string) => string;
 }
 
-/** Errors that mean the same for every kind of server. `at` names the server in a sentence. */
+/** The rules that apply to every kind of server. `at` names the server in a sentence. */
 export function connectFailures<Address extends { readonly host: string }>(
   at: (address: Address) => string,
 ): readonly FailureRow<Address>[] {
@@ -52,7 +54,7 @@ export function connectFailures<Address extends { readonly host: string }>(
       fits: /CERT|SELF_SIGNED|certificate/,
       reason: 'Unreachable',
       says: (address, said) =>
-        // Cuts Node's advice to use one of its options, which cannot be set here.
+        // Removes Node's advice to use one of its options, which cannot be set here.
         `the certificate of ${at(address)} is not trusted (${said.replace(/; if .*/, '')}): put its authority into the key ca.crt`,
     },
   ];

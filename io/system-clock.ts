@@ -1,7 +1,8 @@
+// The real wall clock and timers, for modules that take their clock as a dependency so that tests can use virtual time.
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from './process-timers.ts';
 
-/** The clock of this machine, in the form in which other modules expect a clock. */
+/** The interface in which modules expect a clock. */
 export interface SystemClock {
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;

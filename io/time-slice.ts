@@ -1,10 +1,12 @@
-/** Limits how long a series of jobs keeps the thread. */
+// Cooperative time slicing: makes a long series of jobs yield to the event loop every few milliseconds.
+
+/** Limits how long a series of jobs occupies the thread. */
 export interface TimeSlice {
-  /** Whether another job may begin now. If not, `resume` is called after sockets and timers had their turn. */
+  /** Whether another job may start now. If not, `resume` is called after pending I/O and timers have run. */
   mayGoOn(resume: () => void): boolean;
 }
 
-/** A request to another process needs several turns of the event loop, and each may have to wait this long. */
+/** A request to another process needs several iterations of the event loop, and each may have to wait this long. */
 const sliceMs = 2;
 
 /**

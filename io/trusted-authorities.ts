@@ -1,8 +1,8 @@
 import { getCACertificates } from 'node:tls';
 
 /**
- * The TLS option for the key `ca.crt` of a connection. That authority is trusted beside the public ones, because the
- * servers of one connection may have different authorities.
+ * Builds the TLS option for the `ca.crt` of a connection Secret. That CA is trusted in addition to the public ones,
+ * because the servers of one connection may have different CAs.
  */
 export function trusting(ca: string | undefined): { readonly ca?: string[] } {
   return ca === undefined ? {} : { ca: [...getCACertificates(), ca] };

@@ -1,3 +1,5 @@
+// Parses and validates the operator's configuration from the `ARPEGGIO_*` environment variables that the Helm chart
+// sets.
 import { keptLimits } from '#core/attempts/fold/kept-limits.ts';
 import { defined } from '#core/base/defined.ts';
 import { problemOfPlace } from '#core/connection/identity-places.ts';
@@ -18,58 +20,61 @@ import {
   parsePort,
 } from '#io/process/environment.ts';
 
-/** The operator's settings from its environment. Only `parseConfig` reads them. */
+/** The operator's settings. Only `parseConfig` reads them from the environment. */
 export interface Config {
   /** The namespace of the operator and of its Lease. */
   readonly namespace: string;
   readonly podName: string;
   readonly leaseName: string;
-  /** Whether the operators divide the namespaces. If false, one leads in all. Default: true. */
+  /**
+   * Whether the operator replicas partition the namespaces among themselves. If false, one replica leads in all
+   * namespaces. Default: true.
+   */
   readonly dividesWork?: boolean;
   /** Namespaces that get an operator of their own. Default: none. */
   readonly busyNamespaces?: readonly string[];
-  /** Empty: all namespaces. */
+  /** The namespaces to watch. Empty means all. */
   readonly watchNamespaces: readonly string[];
   /** Patterns of hosts that connection Secrets may name. */
   readonly allowedHosts: readonly string[];
-  /** Where this pod gets keys for object stores that have no account. */
+  /** Where this pod gets credentials for object stores whose connection has no account. */
   readonly identity?: IdentitySource | undefined;
-  /** The stores for which it may use them (`isIdentityPlace`). Default: none. */
+  /** The object store locations for which the operator may use `identity` (see `isIdentityPlace`). Default: none. */
   readonly identityPlaces?: readonly string[];
   /** Groups of namespaces that may share a database and prefix. */
   readonly sharedConnections: readonly (readonly string[])[];
   /** Whether small final results may be shown in the status of Workflows. */
   readonly showResults: boolean;
-  /** The largest result, and the largest list of results, in the Workflows of all namespaces. */
+  /** The maximum size of a result, and of a list of results, for Workflows in all namespaces. */
   readonly payloadLimits: PayloadLimits;
-  /** Of each namespace. Default: `defaultCacheBounds`. */
+  /** Size limits of each namespace's result cache. Default: `defaultCacheBounds`. */
   readonly cacheBounds?: CacheBounds;
   /** The memory that the operator's container may use. */
   readonly memoryBytes: number;
   /** The image for worker pools that name none. */
   readonly workerImage: string;
-  /** Annotations that WorkerPools may give their pods: names, or beginnings of names followed by `*`. */
+  /** Annotations that WorkerPools may set on their pods: exact names, or prefixes followed by `*`. */
   readonly allowedPodAnnotations: readonly string[];
-  /** The same for labels. Default: none. */
+  /** Labels that WorkerPools may set on their pods, in the format of `allowedPodAnnotations`. Default: none. */
   readonly allowedPodLabels?: readonly string[];
-  /** Pods name no user, because their namespace assigns one, as on OpenShift. */
+  /** Whether pods leave their user unset because the namespace assigns one, as on OpenShift. */
   readonly namespaceChoosesUser: boolean;
-  /** How many ended runs of each namespace stay findable, and for how long. */
+  /** How many ended runs of each namespace the history retains, and for how long. */
   readonly history: { readonly maxRuns: number; readonly maxAgeMs: number };
   /** How long Redis keeps records of finished work at most. Absent: each has its own lifetime. */
   readonly recordsMaxAgeMs?: number;
-  /** The PostgreSQL that keeps all of them as well. Undefined if there is none. */
+  /** URL of the PostgreSQL database that also stores all ended runs. Undefined if there is none. */
   readonly historyUrl: string | undefined;
-  /** The file of its authority, if its Secret has one. The file need not exist. */
+  /** Path of the database's CA certificate, if its Secret has one. The file need not exist. */
   readonly historyCaFile?: string | undefined;
-  /** The file that has its URL as it is now. It need not exist either. */
+  /** Path of a file with the database's current URL. The file need not exist. */
   readonly historyUrlFile?: string | undefined;
   readonly healthPort: number;
-  /** Where Prometheus reads the metrics. Absent: nobody does, and none are kept. */
+  /** The port on which Prometheus scrapes metrics. If absent, no metrics are collected. */
   readonly metricsPort?: number;
-  /** How many names of tasks each namespace may have in metrics. Absent: the default. */
+  /** Maximum number of distinct task names in the metrics of each namespace. If absent, the default applies. */
   readonly metricsTaskNames?: number;
-  /** The part of all traces that a collector gets. Absent: there is none. */
+  /** The fraction of traces that is sent to the collector. Absent if there is no collector. */
   readonly traceRatio?: number;
   /** Whether the span of a run is named after its schedule or template instead of its Workflow. Default: false. */
   readonly hasStableSpanNames?: boolean;
@@ -156,10 +161,13 @@ function parseAge(env: Environment, name: string): number | undefined {
   throw new ConfigError(`${name} is "${text}"; it is a duration such as 30d or 12h, and at least 1m`);
 }
 
-/** `PostgresHistory` says what is wrong with it. The operator works without a history. */
+/**
+ * Reads the URL of the history database without validating it. `PostgresHistory` reports an invalid URL, and the
+ * operator keeps working without the database.
+ */
 export function parseHistoryUrl(env: Environment): string | undefined {
   const url = (env['ARPEGGIO_HISTORY_POSTGRES'] ?? '').trim();
-  // The Secret may be missing, or may have no URL.
+  // A Secret is configured, but it may be missing or have no URL.
   const isWanted = (env['ARPEGGIO_HISTORY_SECRET'] ?? '') !== '';
   return url === '' && !isWanted ? undefined : url;
 }

@@ -1,3 +1,5 @@
+// Everything that the operator runs while it is the leader. `runTerm` creates the connections, engines, controllers and
+// background jobs when leadership is won, and shuts all of them down when it is lost.
 import { shedGarbage } from '#io/process/garbage.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { SmallRunCounts } from '#core/telemetry/cluster-gauges.ts';
@@ -33,23 +35,23 @@ export interface TermOptions extends Pick<
   ControllerDeps,
   'client' | 'reflectors' | 'share' | 'events' | 'log' | 'config' | 'nowMs' | 'timers' | 'ports' | 'telemetry' | 'term'
 > {
-  /** Whether it is certain that no other operator leads in the namespaces of the share. */
+  /** Whether it is certain that no other operator leads in the namespaces of this partition. */
   readonly isCertain: () => boolean;
-  /** Default: nobody collects traces. */
+  /** Default: no traces are recorded. */
   readonly tracing?: Tracing | undefined;
   /** Called when the term has begun, and with `undefined` when it is over. */
   readonly onTerm?: (term: TermFacts | undefined) => void;
 }
 
-/** What metrics and the Lease show of a term. */
+/** The state of a term that is exposed in metrics and on the Lease. */
 export interface TermFacts {
   readonly share: Share;
   readonly connections: Pick<ConnectionRegistry, 'namespaces' | 'listReady'>;
   /** The controllers by name. */
   readonly loops: ReadonlyMap<string, ControllerLoop>;
-  /** The Workflow objects, and the live runs that have none. */
+  /** The Workflow objects, and the live CanvasRuns. */
   readonly workflows: () => Workflow[];
-  /** The live small runs, which are not among those. */
+  /** Counts of the live worker-driven runs, which `workflows` does not include. */
   readonly smallRuns: () => readonly SmallRunCounts[];
   readonly redisMemory: Pick<ControllerDeps['redisMemory'], 'get'>;
 }
@@ -86,7 +88,7 @@ export async function runTerm(
   connections.close();
 }
 
-/** What the controllers and jobs of one term share. */
+/** Creates the dependencies that the controllers and jobs of one term share. */
 function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptions): JobDeps {
   const { client, config, log, reflectors, term, share, timers, ports } = shared;
   const mayShare = mayShareIn(config.sharedConnections);

@@ -1,3 +1,5 @@
+// Chooses how operator replicas coordinate: they partition the namespaces among themselves if that is enabled and they
+// may patch the Lease, and otherwise elect one leader for all namespaces.
 import { randomBytes, randomUUID } from 'node:crypto';
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -16,11 +18,11 @@ export interface LeadingOptions extends Pick<DividingOptions, 'connected'> {
   readonly config: Config;
   readonly log: Log;
   readonly reflectors: Reflectors;
-  /** One term in the namespaces of the share. */
+  /** Runs one term as leader in the namespaces of the partition. */
   readonly lead: (term: AbortSignal, isCertain: () => boolean, share: Share) => Promise<void>;
 }
 
-/** Leads in a share of the namespaces until the signal aborts. An operator that may not divide leads in all or in none. */
+/** Competes for leadership, and leads whenever it is won, until the signal aborts. */
 export async function runLeading(options: LeadingOptions, signal: AbortSignal): Promise<void> {
   const { client, config, log, reflectors, connected, lead } = options;
   const place = { client, name: { namespace: config.namespace, name: config.leaseName } };

@@ -1,3 +1,5 @@
+// Entry point of the operator process: reads the configuration and the Kubernetes credentials, starts the operator with
+// all controllers, and stops it on a termination signal.
 import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
 import { configOrExit, logFailures, stopOnSignal } from '#io/process/setup.ts';

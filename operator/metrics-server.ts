@@ -1,3 +1,5 @@
+// The operator's Prometheus endpoint. Gauges are computed from the watched objects at each scrape, and the series of
+// deleted objects are removed afterwards.
 import { setClusterGauges, type SetGauge } from '#core/telemetry/cluster-gauges.ts';
 import { beginSeries, type BeginSeries } from '#core/telemetry/foreseen-series.ts';
 import { setRedisGauges } from '#core/telemetry/redis-gauges.ts';
@@ -35,14 +37,14 @@ export function openMetricsServer({ port, metrics, ...facts }: MetricsServerOpti
       .text((set) => setGauges(facts, set, metrics.begin))
       .then((text) => {
         response.writeHead(200, { 'content-type': metrics.contentType }).end(text);
-        // Only now, so that Prometheus has seen the last counts of a deleted object.
+        // Series are removed only after the response, so that Prometheus sees the last counts of a deleted object.
         return facts.term() === undefined ? undefined : metrics.forget(isGoneFrom(facts.reflectors));
       })
       .catch(() => response.headersSent || response.writeHead(500).end());
   });
 }
 
-/** Whether the queue, the pool or everything in the namespace that a series is about is gone. */
+/** Returns a predicate for series whose queue or pool has been deleted, or whose namespace has no objects left. */
 function isGoneFrom(reflectors: MetricsServerOptions['reflectors']): (labels: SeriesLabels) => boolean {
   const { taskQueues, workerPools, workflows } = reflectors;
   const lists = [taskQueues.list(), workerPools.list(), workflows.list()];

@@ -1,3 +1,5 @@
+// Assembles and starts the operator: the Kubernetes client and watch caches, the health and metrics servers, and the
+// leader election that runs the controllers. `operator/main.ts` and the tests call `startOperator`.
 import type { Log } from '#core/base/log.ts';
 import { KubeClient } from '#io/kube/client.ts';
 import type { CredentialSource } from '#io/kube/credentials.ts';
@@ -26,16 +28,16 @@ export interface OperatorOptions {
 export interface RunningOperator {
   /** The port that serves `/healthz` and `/readyz`. */
   readonly healthPort: number;
-  /** The port that serves `/metrics`, if there are any. */
+  /** The port that serves `/metrics`, if metrics are enabled. */
   readonly metricsPort?: number;
-  /** Resolves when the local copies of the cluster's objects are complete. */
+  /** Resolves when the watch caches have synced. */
   readonly ready: Promise<unknown>;
   /** Ends the controllers, releases the Lease and closes all connections. */
   stop(): Promise<void>;
 }
 
 /**
- * Starts one operator process. It follows the whole cluster from the start, so that it can take over any namespace at
+ * Starts one operator process. It watches the whole cluster from the start, so that it can take over any namespace at
  * once, and runs controllers for the namespaces in which it leads.
  */
 export async function startOperator({ kubeConfig, config, log, setups }: OperatorOptions): Promise<RunningOperator> {
@@ -89,7 +91,7 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
   };
 }
 
-/** What a trace says of the operator. */
+/** The OpenTelemetry resource attributes that identify this operator in traces. */
 function aboutOf({ podName, namespace }: Config): Readonly<Record<string, string>> {
   return { 'k8s.pod.name': podName, 'k8s.namespace.name': namespace };
 }

@@ -1,3 +1,5 @@
+// The functions through which a leading operator reaches brokers and Redis, gathered in one object so that the
+// simulation can replace them. `realPorts` is the production set.
 import { randomUUID } from 'node:crypto';
 import { addPastRuns, readPastTimes } from '#io/history/redis/redis-history.ts';
 import { readMemory } from '#io/redis/read-memory.ts';
@@ -12,14 +14,14 @@ import { retentionOnRedis } from './engines/retention-on-redis.ts';
 import type { RunHistoryOptions } from './history/run-history.ts';
 import { storeOnRedis } from './objectless/store-on-redis.ts';
 
-/** How a term reaches brokers and Redis. The simulation has its own. */
+/** The IO dependencies of one leadership term. */
 export interface TermPorts {
   readonly open: typeof openConnection;
   readonly engineOn: typeof engineOnRedis;
   readonly objectlessOn: typeof storeOnRedis;
   /** Where the states of canvases are stored for their clients. */
   readonly resultsOn: (connection: OpenConnection) => ResultStore;
-  /** Absent if the stores keep ended runs for ever. */
+  /** Absent if the stores keep ended runs forever. */
   readonly retentionOn?: typeof retentionOnRedis;
   /** Absent if keys never expire. */
   readonly renewKeys?: typeof renewKeys;
@@ -27,9 +29,9 @@ export interface TermPorts {
   readonly readDepths: DepthReader;
   /** Absent if the servers have no memory to report. */
   readonly readMemory?: typeof readMemory;
-  /** The time between two readings of depths. */
+  /** The interval between two readings of queue depths. */
   readonly pollEveryMs: number;
-  /** A text that no other operator makes. */
+  /** Generates a token that is unique across operators. */
   readonly newToken: () => string;
 }
 

@@ -1,3 +1,5 @@
+// Bundles the programs of the container images (operator, data API, worker and dashboard) with esbuild, and collects
+// the licenses of the bundled packages.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from './command.ts';
@@ -7,7 +9,7 @@ import { bundleProgram, workerEntries } from './program-bundle.ts';
 
 type Program = { readonly folder: string; readonly entries: Readonly<Record<string, string>> };
 
-/** Two programs of one image, and a thread of the first. */
+/** The operator and the data API, which share an image, and the operator's worker thread. */
 const operatorEntries = {
   main: join(ROOT, 'operator/main.ts'),
   'canvas-thread': join(ROOT, 'operator/controllers/canvas/canvas-thread.ts'),
@@ -17,17 +19,17 @@ const operatorEntries = {
 const programs: readonly Program[] = [
   { folder: 'operator', entries: operatorEntries },
   { folder: 'worker', entries: workerEntries() },
-  // In the operator's image, too: whoever mirrors images has one less.
+  // The dashboard is also in the operator's image, so there is one image less to mirror.
   { folder: 'dashboard', entries: { main: join(ROOT, 'dashboard/server/main.ts') } },
 ];
 
 export type Bundled = {
   readonly folder: string;
-  /** For each folder of programs, the packages whose code is in it. */
+  /** The packages that are bundled into each program folder. */
   readonly packages: Readonly<Record<string, readonly PackageLicense[]>>;
 };
 
-/** Writes what the images contain: a folder for each program, and the licences of the packages and of Node. */
+/** Writes the contents of the images: a folder for each program, and the licenses of the packages and of Node. */
 export async function bundleAll(target: string, nodeLicense: string | undefined): Promise<Bundled> {
   mkdirSync(target, { recursive: true });
   const used: (readonly [string, readonly string[]])[] = [];

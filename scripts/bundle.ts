@@ -1,9 +1,10 @@
+// Command-line entry point that bundles all programs into `dist/`, from which the container images are built.
 import { relative, resolve } from 'node:path';
 import { bundleAll } from './bundle-all.ts';
 import { durationText, ROOT } from './command.ts';
 import { installedNodeLicense } from './licenses.ts';
 
-/** The folder from which images are built. The first argument can name another one. */
+/** The output folder. The first argument can override it. */
 const target = resolve(ROOT, process.argv[2] ?? 'dist');
 
 const started = performance.now();

@@ -2,7 +2,8 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 
 /**
- * The folder for files that can be deleted and made again: `$XDG_CACHE_HOME/arpeggio`, by default `~/.cache/arpeggio`.
+ * The cache folder of the build scripts and tools, for files that can be deleted and recreated:
+ * `$XDG_CACHE_HOME/arpeggio`, by default `~/.cache/arpeggio`.
  */
 export function cacheFolder(): string {
   const cache = process.env['XDG_CACHE_HOME'];

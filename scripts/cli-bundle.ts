@@ -1,4 +1,4 @@
-// Bundles the command line and the modules of the npm package.
+// Bundles the command-line programs and the modules of the npm package with esbuild.
 import { chmodSync, copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Metafile } from 'esbuild';
@@ -7,8 +7,8 @@ import { embeddedPython } from './embedded-python.ts';
 import { esmBanner } from './esm-banner.ts';
 
 /**
- * Modules that are loaded from outside the bundle, and threads, which start from files of their own. They share common
- * chunks.
+ * The entry points: modules that are loaded from outside the bundle, and worker threads, which need files of their own.
+ * They share common chunks.
  */
 export const cliEntries = {
   main: 'cli/main.ts',
@@ -21,10 +21,13 @@ export const cliEntries = {
   'lifeline-thread': 'worker-image/tasks/lifeline-thread.ts',
 };
 
-/** Plain JavaScript that a shell starts, and what it imports. */
+/** The plain JavaScript files that a shell starts, and the file that they import. */
 const launchers = ['arpeggio.mjs', 'kubectl-arpeggio.mjs', 'start.mjs'];
 
-/** Writes the bundle and its launchers to `outdir`. It includes all dependencies, so the package has none to install. */
+/**
+ * Writes the bundle and its start scripts to `outdir`. It includes all dependencies, so the package has none to
+ * install.
+ */
 export async function bundleCli(outdir: string): Promise<Metafile> {
   const { metafile } = await build({
     absWorkingDir: ROOT,

@@ -1,14 +1,16 @@
+// Runs child processes for the build scripts and developer tools, from the repository root, and measures how long they
+// take.
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
-/** The folder that holds package.json. */
+/** The repository root: the folder that contains package.json. */
 export const ROOT = fileURLToPath(new URL('..', import.meta.url)).replace(/\/$/, '');
 
 export type Command = {
-  /** The name that is shown beside its duration. */
+  /** The label that is shown next to its duration. */
   readonly name: string;
-  /** Program and arguments; `node` is the project's own. */
+  /** The program and its arguments. `node` means the Node binary that runs this script. */
   readonly argv: readonly [string, ...string[]];
   readonly env?: Readonly<Record<string, string>>;
 };
@@ -17,13 +19,13 @@ export type Outcome = {
   readonly name: string;
   readonly code: number;
   readonly durationMs: number;
-  /** Its output, both streams in order; empty when it was shown while the command ran. */
+  /** Its stdout and stderr, interleaved. Empty if the output was shown while the command ran. */
   readonly output: string;
 };
 
 /**
- * Runs a command with closed stdin and captures its output. If the program cannot be started, that is an outcome as
- * well, not an exception.
+ * Runs a command with closed stdin and captures its output. If the program cannot be started, that is also returned as
+ * an outcome, not thrown.
  */
 export function runQuietly(command: Command): Promise<Outcome> {
   return run(command, 'pipe');
@@ -34,7 +36,7 @@ export function runAloud(command: Command): Promise<Outcome> {
   return run(command, 'inherit');
 }
 
-/** Shows a command's output in whole lines while it runs, so that it can share the screen with another. */
+/** Shows a command's output line by line while it runs, so that it can share the terminal with another command. */
 export function runByLines(command: Command): Promise<Outcome> {
   return run(command, 'pipe', (line) => console.log(line));
 }
@@ -71,7 +73,7 @@ function run(
   });
 }
 
-/** Ends this process on a signal, and with it the commands that it runs. */
+/** Exits this process on a signal, which also terminates the commands that it runs. */
 export function endOnSignals(): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => process.exit(130));
 }

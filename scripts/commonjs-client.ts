@@ -1,3 +1,5 @@
+// Builds CommonJS bundles of `arpeggio` and `arpeggio/client` for the npm package, for programs whose loader cannot
+// `require` an ES module, such as Jest's.
 import { build, type Plugin } from 'esbuild';
 import { ROOT } from './command.ts';
 
@@ -7,7 +9,7 @@ const entryPoints = {
   'client-kubernetes': 'sdk/kubernetes/kubernetes-transport.ts',
 };
 
-/** esbuild splits only ES modules, so the Kubernetes client becomes a file of its own in this way. */
+/** Keeps the Kubernetes client in a separate file. esbuild's own code splitting works only for ES modules. */
 const kubernetesApart: Plugin = {
   name: 'kubernetes-apart',
   setup: (bundler) =>
@@ -16,7 +18,7 @@ const kubernetesApart: Plugin = {
     ),
 };
 
-/** `arpeggio` and `arpeggio/client` for programs whose loader cannot `require` an ES module, such as jest's. */
+/** Writes the `.cjs` files to `outdir`. */
 export async function bundleCommonJsClient(outdir: string): Promise<void> {
   await build({
     ...{ absWorkingDir: ROOT, entryPoints, outdir, bundle: true, plugins: [kubernetesApart] },

@@ -1,3 +1,5 @@
+// Generates the `.d.ts` files of the npm package, and rewrites the repository's import aliases in them to relative
+// paths.
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import ts from 'typescript';
@@ -15,8 +17,8 @@ const aliases: Readonly<Record<string, string>> = {
 const importing = /(from |import\()(['"])([^'"]+)\2/g;
 
 /**
- * The type declarations that users of the package need, by path: those of the entries and of everything that they
- * import. Throws when one of them imports another package, because ours installs no dependencies.
+ * Returns the type declarations by path: those of the entry points and of everything that they import. Throws if one of
+ * them imports another package, because ours installs no dependencies.
  */
 export function declarationsOf(entries: readonly string[]): ReadonlyMap<string, string> {
   const options = readCompilerOptions();
@@ -39,7 +41,7 @@ export function declarationsOf(entries: readonly string[]): ReadonlyMap<string, 
   return wanted;
 }
 
-/** The source file that an import names; undefined for one of Node's own modules. */
+/** The source file that an import names, or undefined for a built-in module of Node. */
 function sourceOf(name: string, from: string): string | undefined {
   if (name.startsWith('node:')) return undefined;
   const alias = Object.keys(aliases).find((each) => name.startsWith(each));
@@ -49,8 +51,8 @@ function sourceOf(name: string, from: string): string | undefined {
 }
 
 /**
- * Makes the declarations of one source file without reading its imports, as TypeScript's `isolatedDeclarations` does. To
- * infer a missing type, the compiler would have to load the whole program, which takes five times as long.
+ * Generates the declarations of one source file without reading its imports, as TypeScript's `isolatedDeclarations`
+ * does. To infer a missing type, the compiler would have to load the whole program, which takes five times as long.
  */
 function declarationOf(path: string, compilerOptions: ts.CompilerOptions): string {
   const fileName = path.replace(/\.d\.ts$/, '.ts');

@@ -1,3 +1,6 @@
+// `npm run generate` writes all generated files, such as the CRDs and the reference pages, and adds new names to the
+// page of released names. With `--check` it writes nothing, prints the stale files, and exits with 1 if there are any.
+// In both modes it exits with 1 if a released name is missing from the product.
 import { readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -5,11 +8,6 @@ import { argv, exit } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { buildLuaScripts, luaScriptsPath } from './generated/lua-scripts.ts';
 
-/**
- * `npm run generate` writes everything that is generated from the schemas in core/resources, and adds new names to the
- * page of released names. With `--check` it writes nothing, prints which files are stale, and exits with 1 if there are
- * any. In both cases it exits with 1 when the product has lost a released name.
- */
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 
@@ -21,7 +19,7 @@ function isStale(path: string, text: string): boolean {
   }
 }
 
-// The product imports the text of the scripts, and the other generators import the product.
+// The Lua scripts are generated first, because the product imports them and the other generators import the product.
 if (!argv.includes('--check')) await writeFile(join(root, luaScriptsPath), buildLuaScripts());
 const { buildGeneratedFiles } = await import('./generated/files.ts');
 const { releasedNames } = await import('./generated/released-names.ts');

@@ -1,14 +1,17 @@
+// Builds the `exports`, `types` and `typesVersions` fields of the published package.json, by which loaders and
+// compilers find the package's ES and CommonJS modules.
+
 type Sources = Readonly<Record<'tasks' | 'client' | 'testing', string>>;
 
 const typesOf = (source: string, folder = 'types'): string => `./${folder}/${source.replace(/\.ts$/, '.d.ts')}`;
 const commonJsTypesOf = (source: string): string => typesOf(source, 'types/commonjs');
 
-/** The fields of the package's package.json by which loaders and compilers find its modules. */
 export function entryFields({ tasks, client, testing }: Sources): object {
   return {
     exports: {
       '.': {
-        // Where `require` can load an ES module, tasks share the copy that `arpeggio/testing` runs them with.
+        // Where `require` can load an ES module, tasks get the same module instance that `arpeggio/testing` runs them
+        // with.
         require: { types: commonJsTypesOf(tasks), 'module-sync': './cli/tasks.mjs', default: './cli/tasks.cjs' },
         default: { types: typesOf(tasks), default: './cli/tasks.mjs' },
       },

@@ -1,3 +1,5 @@
+// `npm run package` builds the npm package: the bundles, type declarations, licenses and package.json, packed as an
+// archive.
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
@@ -11,9 +13,9 @@ import { makeCliWheel, wheelPlatformOf } from './release/cli-wheel.ts';
 import { makeSingleFile } from './single-file.ts';
 
 /**
- * The first argument names the target folder. With `--unpacked` as the second one, no archive is made of the package. With
- * `--single-file`, only `kubectl-arpeggio` is made, as one file that needs no Node. With `--wheel`, the wheel `arpeggio-cli`
- * for this machine is made in place of the archive.
+ * The first argument is the target folder. The second selects another output: `--unpacked` skips the archive,
+ * `--single-file` builds only `kubectl-arpeggio` as one executable that needs no Node, and `--wheel` builds the wheel
+ * `arpeggio-cli` for this machine.
  */
 const [, , place = 'dist', option] = process.argv;
 const target = resolve(ROOT, place);
@@ -66,7 +68,7 @@ for (const [path, text] of declarationsOf([entries.tasks, entries.client, entrie
     mkdirSync(join(folder, types, path, '..'), { recursive: true });
     writeFileSync(join(folder, types, path), text);
   }
-// TypeScript takes the kind of a module from the nearest package.json.
+// TypeScript takes the module format from the nearest package.json.
 writeFileSync(join(folder, 'types/commonjs/package.json'), '{ "type": "commonjs" }\n');
 copyFileSync(join(ROOT, 'LICENSE'), join(folder, 'LICENSE'));
 copyFileSync(join(ROOT, 'cli/README.md'), join(folder, 'README.md'));

@@ -1,3 +1,4 @@
+// Bundles the browser app of the dashboard with esbuild.
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Metafile } from 'esbuild';
@@ -5,7 +6,7 @@ import { ROOT } from './command.ts';
 
 const source = join(ROOT, 'dashboard/page');
 
-/** Builds the dashboard's page into a folder, from which any server can serve it. */
+/** Writes the page's static files to a folder, from which any server can serve them. */
 export async function bundlePage(outdir: string): Promise<Metafile> {
   const { metafile } = await build({
     absWorkingDir: ROOT,

@@ -1,3 +1,4 @@
+// Bundles the Node programs of the container images (operator, worker and dashboard server) with esbuild.
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { build, type BuildOptions, type Metafile } from 'esbuild';
@@ -17,20 +18,23 @@ const options: BuildOptions = {
   sourcemap: 'linked',
   sourcesContent: false,
   legalComments: 'none',
-  // Node keeps the text of a program in memory, at two bytes a character if one comment is not Latin-1. Names stay, and
-  // lines stay short enough for a stack trace.
+  // Node keeps a program's source in memory, at two bytes for each character if even one comment is not Latin-1. Names
+  // are not minified, and lines stay short enough for a stack trace.
   minifyWhitespace: true,
   lineLimit: 200,
   logLevel: 'warning',
 };
 
-/** Makes a file `NAME.mjs` of each entry, as the images have it. */
+/** Writes a file `NAME.mjs` for each entry point, as the images contain it. */
 export async function bundleProgram(entries: Readonly<Record<string, string>>, outdir: string): Promise<Metafile> {
   const { metafile } = await build({ ...options, entryPoints: { ...entries }, outdir, metafile: true });
   return metafile;
 }
 
-/** Threads start from files of their own, so each `…-thread.ts` becomes a file beside the worker's main program. */
+/**
+ * The worker's entry points. Threads need files of their own, so each `…-thread.ts` becomes a file next to the main
+ * program.
+ */
 export function workerEntries(): Record<string, string> {
   const threads = readdirSync(join(ROOT, 'worker-image'), { recursive: true, encoding: 'utf8' }).filter((path) =>
     path.endsWith('-thread.ts'),

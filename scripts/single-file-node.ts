@@ -1,19 +1,23 @@
-// Chooses the Node from which the single-file plugin is built on this machine. It is the pinned one, because the running
-// Node may be a small launcher beside a shared library, as Homebrew's is, and such a file cannot take a program.
+// Chooses the Node binary from which the single-file kubectl plugin is built on this machine. It is the pinned one,
+// because the running Node may be a small stub next to a shared library, as Homebrew's is, and no program can be
+// embedded in that.
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { errorText } from '#core/base/error-text.ts';
 import { isNodePlatform, nodeFor } from './release/node-binary.ts';
 
-/** By this mark Node finds the place where it notes that it has a program inside. */
+/** The sentinel in the Node binary that is set to mark it as a single executable application (SEA). */
 export const SEA_FUSE = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
 export type HostNode = { readonly program: string; readonly license: string | undefined };
 
 const alternative = 'install the plugin with npm instead: docs/watch/kubectl-arpeggio.md';
 
-/** Downloads it if needed. Rejects if the plugin could not be built from it. Only a platform without a pin uses the running Node. */
+/**
+ * Downloads Node if needed, and rejects if the plugin could not be built from it. Only a platform without a pin uses
+ * the running Node.
+ */
 export async function nodeForSingleFile({
   platform,
   arch,

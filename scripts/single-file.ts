@@ -1,3 +1,4 @@
+// Builds `kubectl-arpeggio` as a Node single executable application, for machines without Node.
 import { execFile, execFileSync } from 'node:child_process';
 import { chmodSync, copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,8 +12,8 @@ import { nodeFor, type NodePlatform } from './release/node-binary.ts';
 import { nodeForSingleFile, SEA_FUSE } from './single-file-node.ts';
 
 /**
- * Makes `kubectl-arpeggio` as one executable file, for machines without Node: a Node with the program inside. By default
- * it is for this machine. The Node for another Linux must have the same version as this machine's.
+ * Resolves to the path of the executable. By default it is for this machine. The Node for another Linux architecture
+ * must have the same version as this machine's.
  */
 export async function makeSingleFile(target: string, version: string, platform?: NodePlatform): Promise<string> {
   const isForHere = platform === undefined || platform === `${process.platform}-${process.arch}`;
@@ -27,7 +28,7 @@ export async function makeSingleFile(target: string, version: string, platform?:
       string,
     ];
     const packages = await bundle(script, version);
-    // The compiled code is stored too, so that the program starts in half the time. It fits only this processor.
+    // The code cache halves the startup time, but works only on this processor architecture.
     const sea = { main: script, output: blob, disableExperimentalSEAWarning: true, useCodeCache: isForHere };
     writeFileSync(settings, JSON.stringify(sea));
     // The blob and its code cache must come from the same Node that will read them.
@@ -50,7 +51,7 @@ export async function makeSingleFile(target: string, version: string, platform?:
   }
 }
 
-/** Resolves to the folders of the packages whose code is inside. */
+/** Bundles the plugin, and resolves to the folders of the bundled packages. */
 async function bundle(outfile: string, version: string): Promise<readonly string[]> {
   const { metafile } = await build({
     absWorkingDir: ROOT,
@@ -61,7 +62,7 @@ async function bundle(outfile: string, version: string): Promise<readonly string
     platform: 'node',
     target: 'node24',
     format: 'cjs',
-    // Only files of a package are found by it, and here is none.
+    // `import.meta.url` is only used to find the files of a package, and there is no package here.
     define: { ...embeddedPython, ARPEGGIO_VERSION: JSON.stringify(version), 'import.meta.url': '"file:///"' },
     legalComments: 'none',
     metafile: true,

@@ -1,3 +1,4 @@
+// Writes reproducible tar archives, for image layers and release files.
 import { createReadStream, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -6,10 +7,10 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { pack } from 'tar-stream';
 
-/** A name in an archive, and the file or folder on this machine that it stands for. Without `from` it is an empty folder. */
+/** A name in an archive, and the local file or folder to store under it. Without `from` it is an empty folder. */
 export type TarEntry = { readonly name: string; readonly from?: string; readonly isProgram?: boolean };
 
-/** An archive that is the same on every machine: all belongs to root, is from 1970, and can be read by everybody. */
+/** The archive is the same on every machine: everything is owned by root, dated 1970 and readable by everybody. */
 export function tarOf(entries: readonly TarEntry[]): Readable {
   const archive = pack();
   const add = async ({ name, from, isProgram }: TarEntry): Promise<void> => {
@@ -32,15 +33,15 @@ export function tarOf(entries: readonly TarEntry[]): Readable {
   return Readable.from(archive);
 }
 
-/** Compresses beside the main thread. */
+/** Compresses off the main thread. */
 export async function gzipped(content: Buffer): Promise<Buffer> {
   const packed = await promisify(gzip)(content, { chunkSize: 1 << 20 });
-  // This byte names the system that has compressed. 255 is "unknown".
+  // This header byte names the operating system. 255 means unknown, so the output is the same everywhere.
   packed[9] = 255;
   return packed;
 }
 
-/** Writes an archive, compressed if its name says so. */
+/** Writes an archive, gzipped if its name ends with `gz`. */
 export async function writeTar(path: string, entries: readonly TarEntry[]): Promise<void> {
   const content = await buffer(tarOf(entries));
   writeFileSync(path, path.endsWith('gz') ? await gzipped(content) : content);

@@ -1,3 +1,5 @@
+// The TypeScript client's equivalent of Celery's `AsyncResult`: a handle for reading the state of a sent task or
+// canvas, waiting for its result, and revoking it.
 import { readyStatuses } from '#core/celery/result-meta.ts';
 import { shownValue } from '#worker/tasks/option-values.ts';
 import { decodeValue } from '#worker/tasks/typed-value.ts';
@@ -6,7 +8,7 @@ import { ResultUnavailable, TaskFailed, TimeoutError } from './result-errors.ts'
 import type { Reading, Results } from './transport.ts';
 import { waitForEnd } from './wait-for-end.ts';
 
-/** `state` and `info` at one moment. */
+/** A consistent snapshot of `state` and `info`. */
 export interface Progress {
   readonly state: string;
   readonly info: unknown;
@@ -15,19 +17,19 @@ export interface Progress {
 export interface GetOptions {
   /** Seconds after which `get` rejects with `TimeoutError`. Default: no limit. */
   readonly timeout?: number | undefined;
-  /** Ends the wait, and not the task. */
+  /** Aborts the wait. The task keeps running. */
   readonly signal?: AbortSignal | undefined;
-  /** Hears each new state before the end. It may miss one that does not last. */
+  /** Called with each new state before the final one. It may miss a short-lived state. */
   readonly onProgress?: ((progress: Progress) => void) | undefined;
 }
 
 const getOptions: readonly string[] = ['timeout', 'signal', 'onProgress'];
-/** Node's timers fire at once for a longer time. */
+/** The maximum delay of a Node timer. With a longer one, it fires immediately. */
 const longestTimerMs = 2 ** 31 - 1;
 
-/** A task or canvas that was sent. Each property asks the server again. */
+/** The result of a task or canvas that was sent. Nothing is cached: each property queries the server again. */
 export class AsyncResult<Value = unknown> {
-  /** `client.result(id)` finds it again, also in another process. */
+  /** `client.result(id)` returns a handle for the same result, also in another process. */
   readonly id: string;
   readonly #results: () => Promise<Results>;
   readonly #isIgnored: boolean;
@@ -43,7 +45,9 @@ export class AsyncResult<Value = unknown> {
     return this.#read().then(({ state }) => state);
   }
 
-  /** `{done, total}` while a canvas runs, the details of a task's state, the result, or a `TaskFailed`. Else null. */
+  /**
+   * `{done, total}` while a canvas runs, the details of a task's state, the result, or a `TaskFailed`. Otherwise null.
+   */
   get info(): Promise<unknown> {
     return this.progress().then(({ info }) => info);
   }
@@ -53,17 +57,17 @@ export class AsyncResult<Value = unknown> {
     return this.#read().then(({ children }) => children.map((id) => new AsyncResult(id, this.#results)));
   }
 
-  /** The id of the equal call that runs, or has run, in the place of this one under a rule of `unique`. Else null. */
+  /** If `unique` has deduplicated this call, the id of the equal call that runs or has run instead. Otherwise null. */
   get mergedInto(): Promise<string | null> {
     return this.#read().then(({ mergedInto }) => mergedInto ?? null);
   }
 
-  /** `state` and `info` from one look, so that they agree. */
+  /** Reads `state` and `info` in one request, so that they are consistent. */
   async progress(): Promise<Progress> {
     return this.#progressOf(await this.#read());
   }
 
-  /** Whether it has ended, in any way. */
+  /** Whether it has ended, with any outcome. */
   async ready(): Promise<boolean> {
     return readyStatuses.has(await this.state);
   }
@@ -76,7 +80,10 @@ export class AsyncResult<Value = unknown> {
     return (await this.state) === 'FAILURE';
   }
 
-  /** Waits for the result, also while the server is away. Rejects with `TaskFailed`, `TimeoutError` or `ResultUnavailable`. */
+  /**
+   * Waits for the result, also while the server is unavailable. Rejects with `TaskFailed`, `TimeoutError` or
+   * `ResultUnavailable`.
+   */
   async get(options: GetOptions = {}): Promise<Value> {
     demandUsable(options);
     if (this.#isIgnored) throw new ResultUnavailable(this.id, 'it was sent with ignoreResult');
@@ -86,14 +93,17 @@ export class AsyncResult<Value = unknown> {
     throw new TaskFailed(this.id, failure ?? { type: state, message: '', traceback: undefined });
   }
 
-  /** Cancels a canvas, or keeps a task from beginning. A single task that runs is ended only with `terminate`. */
+  /**
+   * Cancels a canvas, or keeps a task from starting. A single task that is already running is stopped only with
+   * `terminate`.
+   */
   async revoke({ terminate = false }: { readonly terminate?: boolean } = {}): Promise<void> {
     await (await this.#results()).revoke(this.id, terminate);
   }
 
   /**
-   * Revokes this call and every equal call that a rule of `unique` has merged with it, and terminates the one that runs.
-   * For any other task it is `revoke({ terminate: true })`.
+   * Revokes this call and every equal call that `unique` has merged with it, and terminates the one that runs. For any
+   * other task it is the same as `revoke({ terminate: true })`.
    */
   async revokeUnique(): Promise<void> {
     const results = await this.#results();

@@ -1,3 +1,5 @@
+// The options that the TypeScript client accepts for tasks, canvases and runs, and their validation. An invalid option
+// throws a `TypeError` that says what to give instead.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { isClientHeader } from '#core/celery/client-headers.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
@@ -8,25 +10,28 @@ import type { RunOutcome, Step } from './canvas-types.ts';
 
 /** How a task is sent. The options do the same as in Celery's `apply_async`. Times are in seconds. */
 export interface CallOptions {
-  /** The broker's name of the queue. Default: the operator chooses, by the routes of the TaskQueues and Celery apps. */
+  /**
+   * The name of the queue in the broker. Default: the operator chooses, by the routes of the TaskQueues and Celery
+   * apps.
+   */
   readonly queue?: string | undefined;
   /** From 0 to 9. On every broker 9 is the most urgent. */
   readonly priority?: number | undefined;
-  /** Begin no sooner than this long after the task is due. */
+  /** Start no sooner than this many seconds after the task is due. */
   readonly countdown?: number | undefined;
-  /** Begin no sooner than this. */
+  /** Start no sooner than this time. */
   readonly eta?: Date | undefined;
-  /** Do not begin after this time, or after this moment. */
+  /** Do not start after this many seconds, or after this time. */
   readonly expires?: number | Date | undefined;
   readonly timeLimit?: number | undefined;
   readonly softTimeLimit?: number | undefined;
-  /** The task finds them in `request.headers`. */
+  /** Custom headers. The task reads them from `request.headers`. */
   readonly headers?: Readonly<Record<string, unknown>> | undefined;
   /** Default: a new UUID. */
   readonly taskId?: string | undefined;
-  /** Store no result of a single task. A canvas stores its results all the same. */
+  /** Store no result for a single task. A canvas stores its results regardless. */
   readonly ignoreResult?: boolean | undefined;
-  /** Use the result of an earlier equal call. `ttl` is seconds, or text such as `24h`. Celery has nothing like this. */
+  /** Reuse the result of an earlier equal call. `ttl` is seconds, or text such as `24h`. Celery has no equivalent. */
   readonly cache?:
     | { readonly ttl: number | string; readonly version?: string | undefined; readonly sameImage?: boolean | undefined }
     | undefined;
@@ -40,11 +45,11 @@ export interface RetryOptions {
   readonly backoff?: number | string | undefined;
   readonly maxBackoff?: number | string | undefined;
   readonly jitter?: boolean | undefined;
-  /** Names of the errors that cause a retry. Default: all. */
+  /** The names of the errors that cause a retry. Default: all. */
   readonly for?: readonly string[] | undefined;
   /** A condition in CEL over `error` and `attempt`. */
   readonly when?: string | undefined;
-  /** The broker's name of the queue for retries. */
+  /** The name in the broker of the queue for retries. */
   readonly escalateTo?: string | undefined;
   readonly onLost?: 'Retry' | 'Fail' | undefined;
 }
@@ -62,20 +67,23 @@ export interface RunOptions {
   /** The TaskQueue for tasks without a queue and without a route. */
   readonly defaultQueue?: string | undefined;
   readonly showResult?: boolean | undefined;
-  /** Run tasks with `cache` even if it has their results. */
+  /** Run tasks with `cache` even if the cache has their results. */
   readonly noCache?: boolean | undefined;
 }
 
-/** Of a group or a chord. */
+/** Options of a group or a chord. */
 export interface GroupOptions {
-  /** How many members may fail and give null: a count, or a share. With one more, the others are stopped. */
+  /**
+   * How many members may fail and give null: a count, or a percentage. After one more failure, the others are
+   * cancelled.
+   */
   readonly maxFailures?: number | `${number}%` | undefined;
 }
 
 export interface MapOptions {
   /** As in a group, where a batch counts once. With `'100 items'` or `'2% of items'`, each of its items counts. */
   readonly maxFailures?: GroupOptions['maxFailures'] | `${number} item${'s' | ''}` | `${number}% of items`;
-  /** The most items, or batches, that are under way at the same time. */
+  /** Maximum number of items, or batches, that are in progress at the same time. */
   readonly maxParallel?: number | undefined;
   /** The task gets up to this many items as one list, and returns a list with one result for each. */
   readonly batch?: number | undefined;
@@ -83,7 +91,7 @@ export interface MapOptions {
 
 export interface SendOptions extends CallOptions, RunOptions, FinallyOptions {}
 
-/** Returns the way out if the value is wrong. */
+/** Returns advice if the value is invalid. */
 type Check = (value: unknown) => string | undefined;
 
 const wanting =
@@ -149,33 +157,33 @@ const groupChecks: Readonly<Record<keyof GroupOptions, Check>> = {
   maxFailures: wanting("a whole number, or a share such as '2%'", isMaxFailures),
 };
 
-/** Throws `TypeError`. */
+/** Validates the options of a group or chord. Throws `TypeError`. */
 export function checkedGroup(options: unknown): GroupOptions {
   return checked(options, groupChecks);
 }
 
-/** Throws `TypeError`. */
+/** Validates the options of a map. Throws `TypeError`. */
 export function checkedMap(options: unknown): MapOptions {
   const maxFailures = wanting("a whole number, a share such as '2%', or items: '100 items'", isMapFailures);
   return checked(options, { maxFailures, maxParallel: count, batch: count });
 }
 
-/** The options that have a value. Throws `TypeError`. */
+/** Validates call options, and returns those that have a value. Throws `TypeError`. */
 export function checkedCall(options: CallOptions): CallOptions {
   return checked(options, callChecks);
 }
 
-/** Throws `TypeError`. */
+/** Validates the options of a run. Throws `TypeError`. */
 export function checkedRun(options: RunOptions): RunOptions {
   return checked(options, runChecks);
 }
 
-/** Throws `TypeError`. */
+/** Validates the `finally` option. Throws `TypeError`. */
 export function checkedFinally({ finally: last }: FinallyOptions): FinallyOptions {
   return checked({ finally: last }, finallyChecks);
 }
 
-/** Throws `TypeError`. */
+/** Validates the options, and separates those of the call from those of the run. Throws `TypeError`. */
 export function splitOptions(options: SendOptions): { readonly call: CallOptions; readonly run: RunOptions } {
   const all = Object.entries(checked(options, { ...callChecks, ...runChecks, ...finallyChecks }));
   const of = (checks: object) => Object.fromEntries(all.filter(([name]) => name in checks));

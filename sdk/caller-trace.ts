@@ -1,3 +1,4 @@
+// Propagates the caller's OpenTelemetry trace context into the headers of the tasks that the client sends.
 import type { ContextManager, TextMapPropagator } from '@opentelemetry/api';
 import { isClientHeader } from '#core/celery/client-headers.ts';
 import { traceHeadersOf, traceparentHeader } from '#core/telemetry/trace.ts';
@@ -6,15 +7,15 @@ import { runningTaskHeaders } from '#worker/tasks/running-task-headers.ts';
 type Headers = Readonly<Record<string, unknown>>;
 
 /**
- * All copies of `@opentelemetry/api` find the program's SDK here. A copy in our bundle would ignore an SDK that was
- * registered through an older one.
+ * Every copy of `@opentelemetry/api` finds the program's SDK under this global. A copy in our bundle would ignore an
+ * SDK that was registered through an older one.
  */
 const key = Symbol.for('opentelemetry.js.api.1');
 const shared = globalThis as { [key]?: { context?: ContextManager; propagation?: TextMapPropagator } };
 
 /**
- * The headers with which a call joins a trace: the one that its own headers name, or the caller's active one, or that of
- * the task which makes the call.
+ * Returns the trace headers of a call. They come from its own headers, or else from the caller's active span, or else
+ * from the task that makes the call.
  */
 export function callerTrace(given: Headers = {}): Headers {
   if (traceparentHeader in given) return traceHeadersOf((name) => given[name]);

@@ -1,3 +1,4 @@
+// The client's internal representation of a canvas, and its serialization to the JSON of a Celery signature.
 import { arrayOf, objectOf } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
@@ -8,11 +9,11 @@ import { retryOption } from '#core/from-celery/retry-option.ts';
 import { encodeValue } from '#worker/tasks/encode-value.ts';
 import type { CallOptions } from './call-options.ts';
 
-/** A canvas as plain data that never changes. Arguments are text already, so the caller may reuse its objects. */
+/** A canvas as immutable plain data. Arguments are already JSON text, so the caller may reuse its objects. */
 export interface CanvasNode {
-  /** The name of a task, or that of a composite on the wire, such as `celery.chain`. */
+  /** The name of a task, or Celery's name of a composite, such as `celery.chain`. */
   readonly task: string;
-  /** Present for a composite: what stands in its `kwargs`. */
+  /** Present for a composite: the nested canvases in its `kwargs`. */
   readonly parts?: Readonly<Record<string, CanvasNode | readonly CanvasNode[]>>;
   readonly args: readonly JsonText[];
   readonly kwargs: ReadonlyMap<string, JsonText>;
@@ -23,7 +24,7 @@ export interface CanvasNode {
   readonly name?: string;
   /** The names of the members of its group that it waits for. */
   readonly dependsOn?: readonly string[];
-  /** Only of a whole canvas that is being sent. Never empty. */
+  /** Set only on the root of a canvas that is being sent. Never empty. */
   readonly finally?: readonly CanvasNode[];
 }
 
@@ -31,12 +32,12 @@ export function nodeOf(task: string, fields: Partial<CanvasNode> = {}): CanvasNo
   return { task, args: [], kwargs: new Map(), immutable: false, options: {}, link: [], linkError: [], ...fields };
 }
 
-/** An `undefined` at the end is left out, so that the parameter gets its default and not null. Throws `EncodeError`. */
+/** A trailing `undefined` is left out, so that the parameter gets its default and not null. Throws `EncodeError`. */
 export function encodeArguments(args: readonly unknown[]): readonly JsonText[] {
   return Array.from(args.slice(0, args.findLastIndex((each) => each !== undefined) + 1), (each) => encodeValue(each));
 }
 
-/** Throws `EncodeError`. */
+/** Encodes each defined property as JSON. Throws `EncodeError`. */
 export function encodeNamed(values: object): Map<string, JsonText> {
   const texts = new Map<string, JsonText>();
   for (const name of Object.keys(values)) {
@@ -51,7 +52,7 @@ export function isSingleTask({ parts, link, linkError, dependsOn, finally: last,
   return (parts ?? dependsOn ?? last ?? options.retry) === undefined && link.length + linkError.length === 0;
 }
 
-/** Whether the node, or one within it, has this option with a value that `counts`. */
+/** Whether the node, or one nested in it, has this option with a value for which `predicate` is true. */
 export function hasOption<Name extends keyof CallOptions>(
   node: CanvasNode,
   name: Name,
@@ -62,7 +63,7 @@ export function hasOption<Name extends keyof CallOptions>(
   return (own !== undefined && counts(own)) || inner.some((each) => hasOption(each, name, counts));
 }
 
-/** The number that a message has for a priority. RabbitMQ serves the highest first, and Redis the lowest. */
+/** The priority as it is written in a message. RabbitMQ serves the highest number first, and Redis the lowest. */
 export function wirePriority(priority: number | undefined, servesHighestFirst: boolean): number {
   return servesHighestFirst ? (priority ?? 0) : celeryPriority(priority);
 }

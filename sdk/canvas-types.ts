@@ -1,9 +1,8 @@
-/*
- * The rules by which the compiler checks a canvas. The input of a canvas is a union of tuples: every list of arguments
- * that may be put before its own. `add.s(1, 2)` has the input `[]`, and `add.s(2)` has `[number]`.
- */
+// The type-level rules by which the TypeScript compiler checks that the steps of a canvas fit together. The input of a
+// canvas is a union of tuples: every list of arguments that may be prepended to its own. `add.s(1, 2)` has the input
+// `[]`, and `add.s(2)` has `[number]`.
 
-/** Any canvas. The property exists for the compiler only. */
+/** Any canvas. The property exists only for the compiler. */
 export interface Step<Input = never, Output = unknown> {
   readonly '~types': { readonly input: (args: Input) => void; readonly output: Output };
 }
@@ -22,7 +21,7 @@ export interface DoesNotFit<Given, Wanted> {
 /** `unknown` if the step can be called with these arguments before its own. */
 export type Takes<Given, S extends Step> = [Given] extends [InputOf<S>] ? unknown : DoesNotFit<Given, InputOf<S>>;
 
-/** For each of the steps, whether it takes the result of the one before. */
+/** For each of the steps, whether it accepts the result of the previous one. */
 export type Fitting<Before, Steps extends readonly Step[]> = Steps extends readonly [
   infer Next extends Step,
   ...infer Rest extends readonly Step[],
@@ -51,7 +50,7 @@ export type LastArguments<Params extends unknown[]> = Params extends []
     ? Params
     : Params | LastArguments<Tail<Params>>;
 
-/** The lists of arguments that complete a call, if they are put before `Own`. */
+/** The lists of arguments that complete a call if they are prepended to `Own`. */
 export type Missing<Params extends unknown[], Own, Before extends unknown[] = []> = Params extends []
   ? [Own] extends [[]]
     ? Before
@@ -62,7 +61,7 @@ export type Missing<Params extends unknown[], Own, Before extends unknown[] = []
       : never
     : ([Own] extends [Params] ? Before : never) | Missing<Tail<Params>, Own, [...Before, Params[0]]>;
 
-/** The one argument that an input allows; never if it allows no list of one. */
+/** The single argument that an input allows, or `never` if it allows no list of length one. */
 type OneOf<Input> = Input extends unknown[] ? ([never] extends Input ? Input[0] : never) : never;
 type TakerOfOne<S> = S extends Step ? (one: OneOf<InputOf<S>>) => void : never;
 type OneForAll<S> = [TakerOfOne<S>] extends [(one: infer One) => void] ? One : never;
@@ -70,7 +69,7 @@ type Refusing<Given, S> = S extends Step ? ([Given] extends [InputOf<S>] ? never
 type IfAllTake<Given, S> = [Refusing<Given, S>] extends [never] ? Given : never;
 type ListOfOne<One> = [One] extends [never] ? never : [input: One];
 
-/** The inputs that every member of a group takes. */
+/** The inputs that every member of a group accepts. */
 export type SharedInput<S> = IfAllTake<[], S> | ListOfOne<OneForAll<S>> | IfAllTake<ErrbackArguments, S>;
 
 export type OutputsOf<Members extends readonly Step[]> = {
@@ -116,7 +115,7 @@ export interface TaskException {
 
 export type ErrbackArguments = [request: FailedRequest, exc: TaskException, traceback: string | null];
 
-/** How a run ended, as a task of `finally` is told. */
+/** How a run ended, as a task of `finally` receives it. */
 export interface RunOutcome {
   readonly state: 'Succeeded' | 'Failed' | 'Cancelled';
   readonly reason: 'Succeeded' | 'Failed' | 'Cancelled' | 'DeadlineExceeded';
@@ -124,7 +123,10 @@ export interface RunOutcome {
   readonly failed: readonly string[];
 }
 
-/** A result after its way as JSON. `None` stands for `undefined`, which becomes null except in an object. */
+/**
+ * The type of a result after a round trip through JSON. `None` replaces `undefined`, which becomes null except in an
+ * object.
+ */
 export type Received<T, None = null> = unknown extends T
   ? T
   : T extends string | number | boolean | null | Date

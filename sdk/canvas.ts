@@ -1,3 +1,5 @@
+// The client's `Canvas` and `Signature` classes, which correspond to Celery's signatures. A canvas can be composed,
+// given callbacks, sent, or exported as a Workflow.
 import { shownValue } from '#worker/tasks/option-values.ts';
 import type { AsyncResult } from './async-result.ts';
 import {
@@ -14,10 +16,10 @@ import { emptyGroupResult } from './empty-group.ts';
 import type { Sending } from './transport.ts';
 import { workflowOf, yamlOf, type WorkflowObject, type WorkflowOptions } from './workflow-object.ts';
 
-/** Sends for one client. */
+/** The send function of one client. */
 export type Sender = (sending: Omit<Sending, 'id'>, id: string | undefined) => Promise<AsyncResult>;
 
-/** A canvas as it is at one moment, and the clients from which its tasks come. */
+/** An immutable snapshot of a canvas, and the clients from which its tasks come. */
 export interface Contents {
   readonly node: CanvasNode;
   readonly senders: ReadonlySet<Sender>;
@@ -26,7 +28,10 @@ export interface Contents {
 /** A registered symbol, because a program may load both the ES module and the CommonJS one. */
 const contents = Symbol.for('arpeggio.canvas');
 
-/** `where` names the argument in the error. Throws `TypeError`. */
+/**
+ * Returns the contents of a canvas. Throws `TypeError` for any other value, and `where` names the argument in that
+ * error.
+ */
 export function contentsOf(canvas: unknown, where: string): Contents {
   const read = (canvas as { readonly [contents]?: () => Contents } | null | undefined)?.[contents];
   if (read !== undefined) return read();
@@ -35,25 +40,25 @@ export function contentsOf(canvas: unknown, where: string): Contents {
   throw new TypeError(`${where} is ${what}; give a signature, such as task.s(), or a chain, group, chord or map`);
 }
 
-/** The contents of a canvas that is made of others. */
+/** The contents of a canvas that is composed of others. */
 export function joined(node: CanvasNode, parts: readonly Contents[]): Contents {
   return { node, senders: new Set(parts.flatMap(({ senders }) => [...senders])) };
 }
 
-/** Sends the contents with the first arguments and the options of one call. */
+/** Sends a canvas with the leading arguments and the options of one call. */
 export function sendWith(send: Sender, node: CanvasNode, args: unknown, options: SendOptions): Promise<AsyncResult> {
   if (!Array.isArray(args))
     throw new TypeError(`the arguments are ${shownValue(args)}; give a list first: applyAsync([], { countdown: 10 })`);
   const { call, run } = splitOptions(options);
   const { taskId, ...others } = mergedOptions(node.options, call);
   const given: readonly unknown[] = node.immutable ? [] : args;
-  // An `undefined` before the signature's own arguments must keep its place.
+  // An `undefined` before the signature's own arguments must keep its position.
   const first = encodeArguments(node.args.length === 0 ? given : Array.from(given, (each) => each ?? null));
   const what = withFinally({ ...node, args: [...first, ...node.args], options: others }, options);
   return send({ what, run }, taskId);
 }
 
-/** Throws `TypeError`. */
+/** Attaches the `finally` tasks of the options. Throws `TypeError`. */
 function withFinally(node: CanvasNode, options: FinallyOptions): CanvasNode {
   const last = (checkedFinally(options).finally ?? []).map((each, at) => {
     const { node: task } = contentsOf(each, `finally[${at}]`);
@@ -65,7 +70,9 @@ function withFinally(node: CanvasNode, options: FinallyOptions): CanvasNode {
   return last.length === 0 ? node : { ...node, finally: last };
 }
 
-/** A group without members knows no client, and its clean-up must run all the same. Throws `TypeError`. */
+/**
+ * An empty group has no client, but its `finally` tasks must still run, so their client is used. Throws `TypeError`.
+ */
 function senderOfFinally(options: FinallyOptions | null): Sender | undefined {
   const [first] = checkedFinally(options ?? {}).finally ?? [];
   return first === undefined ? undefined : [...contentsOf(first, 'finally[0]').senders][0];
@@ -78,7 +85,8 @@ function mergedOptions(own: CallOptions, given: CallOptions): CallOptions {
 
 /**
  * Tasks and the order in which they run. `Input` is the list of arguments that it still needs, and `Output` its result.
- * `set`, `link`, `linkError` and `named` change the canvas itself, as in Celery. A canvas that was made of it before keeps its copy.
+ * `set`, `link`, `linkError` and `named` mutate the canvas, as in Celery. A canvas that was composed from it earlier
+ * keeps its own copy.
  */
 export class Canvas<Input extends unknown[] = [], Output = unknown> {
   declare readonly '~types': Step<Input, Output>['~types'];
@@ -94,26 +102,29 @@ export class Canvas<Input extends unknown[] = [], Output = unknown> {
     return this.change((node) => ({ options: mergedOptions(node.options, checkedCall(options)) }));
   }
 
-  /** Adds a canvas that is called with the result. */
+  /** Adds a callback: a canvas that is called with the result. */
   link<Callback extends Step>(callback: Callback & Takes<[Output], Callback>): this {
     return this.#addHandler('link', callback);
   }
 
-  /** Adds a canvas that is called with `(request, exc, traceback)` after a failure. */
+  /** Adds an errback: a canvas that is called with `(request, exc, traceback)` after a failure. */
   linkError<Errback extends Step>(errback: Errback & Takes<ErrbackArguments, Errback>): this {
-    // The operator gives an errback an id of its own, so a caller would wait for this one in vain.
+    // The operator gives an errback its own id, so a caller would wait for this one forever.
     if (hasOption(contentsOf(errback, 'the argument of linkError').node, 'taskId'))
       throw new TypeError('an errback cannot have a taskId; remove it, and wait for the result of the canvas');
     return this.#addHandler('linkError', errback);
   }
 
-  /** Gives it a name, by which other members of its group can wait for it. */
+  /** Gives the canvas a name, by which other members of its group can depend on it. */
   named(name: string): this {
     if (typeof name !== 'string') throw new TypeError(`the name is ${shownValue(name)}; give text, such as 'users'`);
     return this.change(() => ({ name }));
   }
 
-  /** A copy that waits for these members of its group. It gets the result of one, or the list of the results of several. */
+  /**
+   * Returns a copy that waits for these members of its group. It gets the result of one, or the list of the results of
+   * several.
+   */
   dependsOn<const Parents extends readonly Step[]>(
     ...parents: Parents & Takes<FromParents<Parents>, Step<Input>>
   ): Canvas<unknown[], Output> {
@@ -132,12 +143,12 @@ export class Canvas<Input extends unknown[] = [], Output = unknown> {
     return new Canvas(joined(nodeOf('celery.chain', { parts: { tasks: steps.map(({ node }) => node) } }), steps));
   }
 
-  /** A copy that can be changed by itself. */
+  /** Returns a copy that can be changed independently. */
   clone(): this {
     return new (this.constructor as new (own: Contents) => this)(this.#contents);
   }
 
-  /** Sends the canvas. Resolves when the broker or the API server has it. */
+  /** Sends the canvas. Resolves when the broker or the API server has accepted it. */
   delay(...args: Input): Promise<AsyncResult<Output>> {
     return this.applyAsync(args);
   }
@@ -156,7 +167,7 @@ export class Canvas<Input extends unknown[] = [], Output = unknown> {
     return workflowOf(withFinally(this.#contents.node, options), options);
   }
 
-  /** The Workflow as a file that people can edit. A comment names each value that YAML cannot hold exactly. */
+  /** The Workflow as YAML that people can edit. A comment names each value that YAML cannot represent exactly. */
   toYaml(options: WorkflowOptions = {}): string {
     return yamlOf(withFinally(this.#contents.node, options), options);
   }

@@ -1,4 +1,5 @@
-/** What programs that start tasks and canvases import as `arpeggio/client`. */
+// The entry point of `arpeggio/client`, the TypeScript client with which programs start tasks and canvases and read
+// their results.
 import { AsyncResult } from './async-result.ts';
 import { Client } from './client.ts';
 import { ResultUnavailable, TaskFailed, TimeoutError } from './result-errors.ts';

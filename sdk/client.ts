@@ -1,3 +1,5 @@
+// The `Client` class of `arpeggio/client`, which corresponds to a Celery app on the sending side. It creates typed
+// handles for tasks, and sends through the broker or the Kubernetes API.
 import { randomUUID } from 'node:crypto';
 import { defined } from '#core/base/defined.ts';
 import { strictJson } from '#core/base/python-json.ts';
@@ -15,12 +17,12 @@ import type { ClientOptions } from './client-options.ts';
 import { RemoteTask, type AnyFunction, type RemoteTaskOf, type RemoteTasks } from './remote-task.ts';
 import type { Transport } from './transport.ts';
 
-/** Options of every call of a task. An id is for one call only. */
+/** The default options for every call of a task. They exclude `taskId`, which identifies a single call. */
 type TaskDefaults = Omit<CallOptions, 'taskId'>;
 
 /**
- * Starts tasks and canvases, and reads their results. It connects when it first needs a server, so a module may make it
- * at its top. One client serves a whole process.
+ * Starts tasks and canvases, and reads their results. It connects lazily, so it can be created at the top level of a
+ * module. One client is enough for a whole process.
  */
 export class Client {
   readonly #options: ClientOptions | undefined;
@@ -33,7 +35,7 @@ export class Client {
     this.#options = options;
   }
 
-  /** A task by its name, such as one in Python. `Call` is its type as a function. */
+  /** A handle for the task with this name, such as one written in Python. `Call` is its type as a function. */
   task<Call extends AnyFunction = (...args: unknown[]) => unknown>(
     name: string,
     options: TaskDefaults = {},
@@ -42,7 +44,9 @@ export class Client {
     return new RemoteTask(name, checkedCall(options), this.#send) as RemoteTaskOf<Call>;
   }
 
-  /** The tasks of a module, as `import * as tasks` gives it. Each has the name that a worker gives it. */
+  /**
+   * Handles for the tasks of a module, as `import * as tasks` provides it. Each has the name that a worker gives it.
+   */
   tasks<Module extends object>(module: Module, options: TaskDefaults = {}): RemoteTasks<Module> {
     const found = functionsOf({ name: 'tasks', exports: module }).map(({ name: exported, value }) => {
       const { name = exported, priority, ignoreResult } = saidOf(value).options.at(-1) ?? {};
@@ -71,18 +75,18 @@ export class Client {
     return (await this.#send(sending, checkedCall(defined({ taskId })).taskId)) as AsyncResult<Value>;
   }
 
-  /** The result with this id. As in Celery, an id that nobody knows is `PENDING`. */
+  /** The result with this id. As in Celery, an unknown id is `PENDING`. */
   result<Value = unknown>(id: string): AsyncResult<Value> {
     demandText(id, 'the id');
     return new AsyncResult(id, this.#open);
   }
 
-  /** Connects now, so that a program with wrong options fails at its start. */
+  /** Connects immediately, so that a program with wrong options fails at startup. */
   async connect(): Promise<void> {
     await (await this.#open()).check();
   }
 
-  /** Waits for what is being sent, and closes the connections. They keep the process alive until then. */
+  /** Waits for pending sends, and closes the connections. They keep the process alive until then. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.allSettled(this.#sendings);

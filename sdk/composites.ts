@@ -1,3 +1,5 @@
+// The client's typed canvas primitives: `chain`, `group` and `chord` as in Celery, and `map`, which runs a canvas for
+// each item of a list.
 import { mapTask } from '#core/from-celery/map-task.ts';
 import { isPlainObject } from '#worker/tasks/copy-value.ts';
 import { shownValue } from '#worker/tasks/option-values.ts';
@@ -69,7 +71,7 @@ export function chord(header: unknown, body: unknown, options: unknown = {}): St
   if (!isIterable(header)) {
     if (kwargs.size > 0)
       throw new TypeError('the header of the chord is no list; give maxFailures to that group or map');
-    // The header may have callbacks of its own, for which a chord on the wire has no place.
+    // The header may have its own callbacks, which Celery's format for a chord cannot express. So this becomes a chain.
     const steps = [contentsOf(header, 'the header of the chord'), last];
     return new Canvas(joined(nodeOf('celery.chain', { parts: { tasks: nodesOf(steps) } }), steps));
   }
@@ -79,7 +81,7 @@ export function chord(header: unknown, body: unknown, options: unknown = {}): St
 }
 
 /**
- * Runs `each` in parallel for every item of a list: of `items`, or else of the list that the step before returns. The
+ * Runs `each` in parallel for every item of a list: `items`, or else the list that the previous step returns. The
  * result is the list of the results.
  */
 export function map<Each extends Step>(each: Each): Canvas<[items: ItemsFor<Each>], OutputOf<Each>[]>;
@@ -106,7 +108,7 @@ type MapOutput<Each extends Step, Options> = OrNull<
   Options
 >;
 
-/** Throws `TypeError`. */
+/** Converts an iterable to an array. Throws `TypeError` for anything else. */
 export function listOf(items: unknown): readonly unknown[] {
   if (isIterable(items)) return [...items];
   throw new TypeError(`the items are ${shownValue(items)}; give a list`);

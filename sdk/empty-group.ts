@@ -1,3 +1,5 @@
+// Handles the sending of a group without members. As in Celery, nothing is sent, and its result is immediately an empty
+// list.
 import { randomUUID } from 'node:crypto';
 import { arrayOf } from '#core/base/json-span.ts';
 import { AsyncResult } from './async-result.ts';
@@ -10,7 +12,7 @@ const emptyList: Results = {
   forget: () => Promise.resolve(),
 };
 
-/** A group without members has no task from which it could know a client. As in Celery, nothing is sent. */
+/** Replaces a client's send function, because an empty group has no task from which it could get a client. */
 export function emptyGroupResult(_sending: unknown, id: string = randomUUID()): Promise<AsyncResult> {
   return Promise.resolve(new AsyncResult(id, () => Promise.resolve(emptyList)));
 }

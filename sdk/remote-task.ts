@@ -1,3 +1,5 @@
+// The client's typed handle for a task that runs on workers. Like a Celery task object, it has `delay`, `applyAsync`,
+// `s`, `si`, `map`, `starmap` and `chunks`.
 import type { TaskContext } from '#worker/tasks/context.ts';
 import { shownValue } from '#worker/tasks/option-values.ts';
 import type { AsyncResult } from './async-result.ts';
@@ -9,7 +11,7 @@ import { listOf } from './composites.ts';
 
 export type AnyFunction = (...args: never) => unknown;
 
-/** A task with `bind` gets its context from the worker. */
+/** Removes the context parameter, which a task with `bind` gets from the worker. */
 type WithoutContext<Params extends unknown[]> = Params extends [infer First, ...infer Rest]
   ? unknown extends First
     ? Params
@@ -28,9 +30,9 @@ export type RemoteTasks<Module> = {
   readonly [Name in keyof Module as Module[Name] extends AnyFunction ? Name : never]: RemoteTaskOf<Module[Name]>;
 };
 
-/** A task that workers have, in TypeScript or in Python. */
+/** A task that is defined on the workers, in TypeScript or in Python. */
 export class RemoteTask<Params extends unknown[] = unknown[], Result = unknown> {
-  /** The name by which messages call it. */
+  /** The task's name in messages. */
   readonly name: string;
   readonly #options: CallOptions;
   readonly #senders: ReadonlySet<Sender>;
@@ -41,17 +43,17 @@ export class RemoteTask<Params extends unknown[] = unknown[], Result = unknown> 
     this.#senders = new Set([send]);
   }
 
-  /** A signature with the last arguments of the task. The step before, or `delay`, gives the first ones. */
+  /** A signature with the last arguments of the task. The previous step, or `delay`, supplies the first ones. */
   s<Own extends LastArguments<Params>>(...args: Own): Signature<Missing<Params, Own>, Result> {
     return new Signature(this.#contents(this.name, { args: encodeArguments(args) }));
   }
 
-  /** A signature with all arguments. It ignores the result of the step before. */
+  /** An immutable signature with all arguments. It ignores the result of the previous step. */
   si(...args: Params): Signature<unknown[], Result> {
     return new Signature(this.#contents(this.name, { args: encodeArguments(args), immutable: true }));
   }
 
-  /** Sends the task. Resolves when the broker or the API server has it. */
+  /** Sends the task. Resolves when the broker or the API server has accepted it. */
   delay(...args: Params): Promise<AsyncResult<Result>> {
     return this.applyAsync(args);
   }
@@ -61,7 +63,7 @@ export class RemoteTask<Params extends unknown[] = unknown[], Result = unknown> 
     return new Signature<Params, Result>(this.#contents(this.name, {})).applyAsync(args, options);
   }
 
-  /** One worker calls the task for each item in turn, as in Celery. The function `map` runs items in parallel. */
+  /** One worker calls the task for each item sequentially, as in Celery. The function `map` runs items in parallel. */
   map(items: Iterable<[Params[0]] extends Params ? Params[0] : never>): Canvas<unknown[], Result[]> {
     return this.#overItems('celery.map', { it: listOf(items) });
   }

@@ -1,3 +1,4 @@
+// The errors with which `AsyncResult.get` rejects.
 import type { Failure } from './transport.ts';
 
 /** A task or canvas has failed, or was revoked. */
@@ -6,7 +7,7 @@ export class TaskFailed extends Error {
   readonly id: string;
   /** The class of the task's error, such as `ValueError`. It is `TaskRevokedError` after a revoke. */
   readonly type: string;
-  /** Where the task threw, as its worker wrote it. */
+  /** The task's stack trace, as its worker wrote it. */
   readonly traceback: string | undefined;
 
   constructor(id: string, { type, message, traceback }: Failure) {
@@ -17,7 +18,7 @@ export class TaskFailed extends Error {
   }
 }
 
-/** `get` has waited for its `timeout`. The task goes on. */
+/** The `timeout` of `get` has passed. The task keeps running. */
 export class TimeoutError extends Error {
   override readonly name = 'TimeoutError';
 }

@@ -1,9 +1,10 @@
+// Parses an entry of Celery's result backend into the state, value, failure and children that `AsyncResult` shows.
 import { defined } from '#core/base/defined.ts';
 import { decodeResultMeta, exceptionText } from '#core/celery/result-meta.ts';
 import { mergedIntoOf } from '#core/celery/running-survivor.ts';
 import type { Reading } from './transport.ts';
 
-/** Reads an entry of Celery's result backend. As in Celery, an id without one is `PENDING`. */
+/** As in Celery, an id without an entry is `PENDING`. */
 export function readingOf(text: string | undefined): Reading {
   if (text === undefined) return { state: 'PENDING', children: [] };
   const decoded = decodeResultMeta(text);
@@ -18,7 +19,7 @@ export function readingOf(text: string | undefined): Reading {
   return { ...known, valueText: resultText };
 }
 
-/** A result tuple is `[[id, parent], members]`. A group has no result of its own, so its members stand for it. */
+/** A result tuple is `[[id, parent], members]`. A group has no result of its own, so its members are listed instead. */
 function idsIn(tuples: unknown): readonly string[] {
   if (!Array.isArray(tuples)) return [];
   return tuples.flatMap((tuple: unknown) => {

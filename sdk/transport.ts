@@ -1,20 +1,22 @@
+// The interface between the client and its two transports, the broker and the Kubernetes API: sending a task or canvas,
+// and reading, revoking or forgetting its result.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { RunOptions } from './call-options.ts';
 import type { CanvasNode } from './canvas-node.ts';
 
-/** A WorkflowTemplate, and the values of its parameters as the text of an object. */
+/** A WorkflowTemplate, and the values of its parameters as a JSON object. */
 export interface TemplateUse {
   readonly template: string;
   readonly parameters: JsonText;
 }
 
-/** One task, canvas or template on its way. */
+/** A request to send one task, canvas or template. */
 export interface Sending {
   /** The id of its result. */
   readonly id: string;
   readonly what: CanvasNode | TemplateUse;
   readonly run: RunOptions;
-  /** The headers that tell the caller's trace. */
+  /** The headers with the caller's trace context. */
   readonly trace?: Readonly<Record<string, unknown>>;
 }
 
@@ -25,38 +27,41 @@ export interface Failure {
   readonly traceback: string | undefined;
 }
 
-/** What is known of a task or canvas at one moment. */
+/** The state of a task or canvas at one moment. */
 export interface Reading {
   /** One of Celery's states, or one that the task has set. */
   readonly state: string;
   /** The result, or the details of the state. */
   readonly valueText?: JsonText;
   readonly failure?: Failure;
-  /** Why waiting for the result is of no use, and the way out. */
+  /** Why the result cannot be read however long one waits, and what to do about it. */
   readonly unavailable?: string;
   readonly children: readonly string[];
-  /** The id of the unique call into which this one was merged. */
+  /** The id of the primary call, if `unique` has deduplicated this one. */
   readonly mergedInto?: string;
 }
 
-/** An error with `retryable` set to true says that the server may answer the next time. */
+/** Access to results. An error with `retryable` set to true means that the next request may succeed. */
 export interface Results {
   read(id: string): Promise<Reading>;
   /**
-   * Calls `changed` when a new look may be worth it, also once the listening has begun. Calls may be missing. Returns a
-   * function that stops them.
+   * Calls `changed` when the result may have changed, and once when the subscription is active. Notifications may be
+   * lost. Returns a function that unsubscribes.
    */
   listen(id: string, changed: () => void): () => void;
   revoke(id: string, terminate: boolean): Promise<void>;
-  /** Revokes a unique call for all its callers. Absent where only canvases are sent, which are never merged. */
+  /**
+   * Revokes a deduplicated call for all its callers. Absent in a transport that sends only canvases, which are never
+   * merged.
+   */
   revokeUnique?(id: string): Promise<void>;
   forget(id: string): Promise<void>;
 }
 
-/** A way to Arpeggio: the broker, or the Kubernetes API. */
+/** A connection to Arpeggio, through the broker or the Kubernetes API. */
 export interface Transport extends Results {
   send(sending: Sending): Promise<void>;
-  /** Rejects if a server does not answer, or refuses the account. */
+  /** Rejects if a server is unreachable, or rejects the account. */
   check(): Promise<void>;
   close(): Promise<void>;
 }

@@ -1,20 +1,22 @@
+// The wait behind `AsyncResult.get`. It polls a result with exponential backoff until the state is final, and polls
+// early when the transport reports a change.
 import { readyStatuses } from '#core/celery/result-meta.ts';
 import type { Reading, Results } from './transport.ts';
 
-/** A notice of a change may be lost, and the Kubernetes API sends none here. */
+/** Polling is needed because a notification may be lost, and the Kubernetes transport sends none. */
 const firstPauseMs = 100;
 const longestPauseMs = 1_000;
 
 export interface Waiting {
   readonly results: () => Promise<Results>;
   readonly signal: AbortSignal;
-  /** Hears each reading before the end. */
+  /** Called with each snapshot before the final one. */
   readonly onReading: (reading: Reading) => void;
-  /** Hears each error after which the wait goes on. */
+  /** Called with each transient error, after which the wait continues. */
   readonly onError: (error: unknown) => void;
 }
 
-/** Resolves to the last reading of an id. Rejects with the reason of the signal as soon as that aborts. */
+/** Resolves to the final snapshot of an id. Rejects with the signal's reason as soon as it aborts. */
 export async function waitForEnd(id: string, waiting: Waiting): Promise<Reading> {
   const { signal } = waiting;
   signal.throwIfAborted();
@@ -22,7 +24,7 @@ export async function waitForEnd(id: string, waiting: Waiting): Promise<Reading>
   const abort = (): void => aborted.reject(signal.reason);
   signal.addEventListener('abort', abort);
   try {
-    // A server may take long to answer, and the timeout must hold then too.
+    // A server may be slow to respond, and the timeout must apply then too.
     return await Promise.race([lookUntilEnd(id, waiting), aborted.promise]);
   } finally {
     signal.removeEventListener('abort', abort);
@@ -37,14 +39,15 @@ async function lookUntilEnd(id: string, { results, signal, onReading, onError }:
     for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(pauseMs * 2, longestPauseMs)) {
       signal.throwIfAborted();
       changed = Promise.withResolvers();
-      // Asking for the transport again ends the wait when the client was closed.
+      // Getting the transport each time ends the wait when the client was closed.
       const reading = await (await results()).read(id).catch((error: unknown) => {
         if ((error as { readonly retryable?: unknown }).retryable !== true) throw error;
         onError(error);
       });
       if (reading !== undefined && isLast(reading)) return reading;
       if (reading !== undefined && !signal.aborted) onReading(reading);
-      // Listening costs more than a look, and a result that is there needs none.
+      // Subscribe only after the first read: it costs more than a read, and a result that already exists does not need
+      // it.
       stop ??= await listen(id, { results, signal }, wake);
       const timer = setTimeout(wake, pauseMs);
       await changed.promise;

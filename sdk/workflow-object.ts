@@ -1,3 +1,5 @@
+// Converts a canvas of the client to a Workflow object or to YAML, for `toWorkflow`, `toYaml` and the Kubernetes
+// transport.
 import { defined } from '#core/base/defined.ts';
 import { JsonPart } from '#core/base/json-part.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
@@ -24,12 +26,12 @@ export interface WorkflowObject {
   readonly spec: Readonly<Record<string, unknown>>;
 }
 
-/** Finds the TaskQueue for the broker's name of a queue. */
+/** Finds the TaskQueue for the name of a queue in the broker. */
 export type TaskQueueOf = (queue: string) => string | undefined;
 
 /**
- * The API server sorts keys, drops nulls and has no NaN. So the Workflow carries its canvas in `celeryCanvas`, like one
- * that came through the broker. Throws `TypeError` for a canvas that cannot be a Workflow.
+ * The API server sorts keys, drops nulls and has no NaN. So the Workflow also carries its exact canvas in
+ * `celeryCanvas`, like one that was sent through the broker. Throws `TypeError` for a canvas that cannot be a Workflow.
  */
 export function workflowOf(node: CanvasNode, options: WorkflowOptions, taskQueueOf?: TaskQueueOf): WorkflowObject {
   const { root, finally: last, spec } = translated(node, options, defined({ taskQueueOf }));

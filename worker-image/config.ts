@@ -1,3 +1,4 @@
+// Reads the configuration of the TypeScript worker from its environment variables and the mounted connection Secret.
 import { existsSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
@@ -24,9 +25,12 @@ export interface Config {
   readonly connectionFolder: string | undefined;
   /** Where the volume for large values is mounted, if the connection names one. */
   readonly valuesPath: string;
-  /** The account for large values as the mounted Secret has it now: a pod may drain for hours after a change. */
+  /**
+   * Reads the current credentials for large values from the mounted Secret: a pod may drain for hours after they
+   * change.
+   */
   readonly valuesAccount: () => ObjectStoreAccount | undefined;
-  /** Where this pod gets keys for a store that has no account. */
+  /** Where this pod gets temporary credentials for a store that has no static ones. */
   readonly identity?: IdentitySource | undefined;
   /** Names of the queues in the broker, which may differ from the names of their TaskQueues. */
   readonly queues: readonly string[];
@@ -49,7 +53,7 @@ export interface Config {
   readonly threadLimits: ThreadLimits;
   /** 0 opens no port. */
   readonly healthPort: number;
-  /** The part of all traces that a collector gets. Undefined when there is none. */
+  /** The sampling ratio of traces. Undefined when there is no collector. */
   readonly traceRatio: number | undefined;
 }
 

@@ -1,3 +1,5 @@
+// Opens the worker's connections to the broker, the results Redis and the store for large values, and builds the
+// clients that the worker's runtime gets as dependencies.
 import type { Redis } from 'ioredis';
 import { LogicalClock } from '#core/celery/logical-clock.ts';
 import { isSameServer, serverText } from '#core/connection/redis-address.ts';
@@ -42,14 +44,14 @@ export interface Connections {
   readonly writeNotes: (write: NoteWrite) => Promise<void>;
   readonly readCause: DeathCauses['read'];
   readonly keptLogs: KeptLogs;
-  /** From now on, calls `giveUp` when a Redis goes on refusing this worker. */
+  /** Registers a callback for when a Redis keeps rejecting this worker's credentials. */
   readonly whenLockedOut: (giveUp: (error: string) => void) => void;
   close(): Promise<void>;
 }
 
 /**
- * Connects to Redis and begins a new incarnation of the pod. Messages that earlier incarnations had claimed go back to
- * their queues. Resolves only when Redis is reachable.
+ * Connects to Redis and begins a new incarnation of the pod. Messages that earlier incarnations had claimed are
+ * requeued. Resolves only when Redis is reachable.
  */
 export async function openConnections(config: Config, log: WorkerLog): Promise<Connections> {
   const { connection, queues, podUid, podName } = config;

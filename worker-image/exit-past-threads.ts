@@ -1,7 +1,8 @@
+// Lets the worker process exit even if a task thread is stuck in native code.
+
 /**
- * Node waits for its threads before the process ends, and so for ever for one in an endless call into native code. To
- * replace the program ends them all. A signal would lose the exit code, and the first process of a container cannot kill
- * itself.
+ * Node waits for its threads before it exits, which takes forever if one is in an endless native call. Replacing the
+ * program with `execve` ends them all. A signal would lose the exit code, and PID 1 of a container cannot kill itself.
  */
 export function exitPastThreads(mayHoldProcess: () => boolean): void {
   process.on('exit', (code) => {

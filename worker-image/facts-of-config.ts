@@ -1,3 +1,4 @@
+// Describes the worker's configuration in terms of Celery's settings, for `celery inspect conf`, `stats` and `report`.
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { version } from '#io/process/version.ts';
 import { RESULT_EXPIRES_SECONDS } from '#io/results/redis/redis-result-store.ts';

@@ -1,9 +1,10 @@
+// The worker's HTTP endpoint for the kubelet's liveness and readiness probes.
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { readinessHeader } from '#core/execution/readiness-header.ts';
 
 /**
- * Answers `GET /healthz` with 200 as long as nothing blocks the event loop of this process. The readiness probe gets 503
- * until the worker is online. Port 0 opens no server.
+ * Responds to `GET /healthz` with 200 as long as nothing blocks the event loop of this process. The readiness probe
+ * gets 503 until the worker is online. Port 0 opens no server.
  */
 export function openHealth(port: number, isOnline: () => boolean): Server | undefined {
   if (port === 0) return undefined;

@@ -1,10 +1,12 @@
+// Detects that Redis keeps rejecting the worker's credentials, so that a draining worker can exit instead of retrying
+// forever.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { isAccountRefused } from '#io/refused-account.ts';
 
 /**
- * Calls `giveUp` when a client has been refused for `limits.lockedOutMs`. The kubelet no longer updates the Secret of a
- * terminating pod, so a worker that drains may never learn a new password.
+ * Calls `giveUp` when a client has been rejected for `limits.lockedOutMs`. The kubelet no longer updates the Secret of
+ * a terminating pod, so a worker that drains may never learn a new password.
  */
 export function whenLockedOut(client: Redis, giveUp: (error: string) => void): void {
   let sinceMs: number | undefined;

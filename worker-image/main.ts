@@ -1,3 +1,5 @@
+// The entry point of the TypeScript worker: loads the user's tasks, connects to the broker, runs tasks until it is told
+// to stop, and then drains.
 import { askToStop, stopSignal } from './stop-signal.ts';
 import { randomUUID } from 'node:crypto';
 import { destination, pino, type Logger } from 'pino';
@@ -26,13 +28,13 @@ import { taskThreadUrl } from './tasks/task-thread-url.ts';
 import { traceContextFor } from './tasks/trace-context.ts';
 import { claimUncaught } from './tasks/uncaught.ts';
 
-/** Extra time after the drain time, for handing back unfinished messages. */
+/** Extra time after the drain time, for requeuing unfinished messages. */
 const HAND_BACK_MS = 15_000;
 
 /**
- * Runs until SIGTERM or SIGINT, then drains. Before the worker is connected it has no messages, so it ends at once. An
- * uncaught error in the worker's own code makes it drain too, so that running tasks can finish, and so do too many threads
- * that cannot be ended. Resolves to the exit code.
+ * Runs until SIGTERM or SIGINT, then drains. Before the worker is connected it has no messages, so it exits
+ * immediately. It also drains, so that running tasks can finish, after an uncaught error in its own code, or when too
+ * many threads cannot be terminated. Resolves to the exit code.
  */
 async function run(config: Config, log: Logger): Promise<number> {
   const { queues, concurrency, podUid } = config;
@@ -58,14 +60,13 @@ async function run(config: Config, log: Logger): Promise<number> {
   worker.start();
 
   const reason = await Promise.race([stopSignal, ownError, clogged.promise]);
-  // The kubelet kills a process that does not end, but only if it asked it to.
+  // The kubelet kills a process that does not exit, but only if it sent the signal itself.
   setTimeout(() => process.exit(1), config.drainMs + HAND_BACK_MS).unref();
   log.info({ signal: reason, running: worker.busy, drainMs: config.drainMs }, 'the worker drains');
   connections.whenLockedOut((error) => end(log, { error }, 'Redis refuses this pod, so its tasks run again elsewhere'));
   const isClean = await worker.drain(config.drainMs);
   await runners.threads.close();
-  // Unfinished messages go back to their queues now. The next start of the container would return them, but there may
-  // be none.
+  // Requeue unfinished messages now. The next start of the container would do that, but there may be none.
   if (!isClean)
     await connections.broker
       .retire(podUid, 'Stopped')
@@ -86,7 +87,7 @@ interface Parts {
   readonly logs: WorkerPorts['logs'];
 }
 
-/** Connects the parts of the worker, and starts its lease. */
+/** Wires the parts of the worker together, and starts its lease. */
 function openWorker(
   config: Config,
   { runners, connections, log, tracing, logs }: Parts,
@@ -118,14 +119,14 @@ function openWorker(
   return { worker, lease };
 }
 
-/** What a trace says of the worker. */
+/** The resource attributes of the worker in traces. */
 function aboutOf({ podName, pool }: Config): Readonly<Record<string, string>> {
   return { 'k8s.pod.name': podName, 'arpeggio.pool': pool };
 }
 
 type Runners = Pick<WorkerPorts, 'threads' | 'tasks'> & { readonly inline: InlineRunner };
 
-/** Loads the tasks, and begins the first thread or process for them. */
+/** Loads the tasks, and starts the first thread or process for them. */
 async function openRunners(config: Config, log: Logger, onClogged: () => void): Promise<Runners> {
   const { tasksPath, threadLimits: limits, concurrency, ownProcess } = config;
   const onLeft = (error: LeftError): void => tellLeft(log, error);
@@ -177,7 +178,7 @@ function end(log: Logger, fields: object, message: string): never {
   process.exit(1);
 }
 
-/** `exitPastThreads` does not wait for lines that are being written. */
+/** Logs synchronously from now on, because `exitPastThreads` does not wait for pending writes. */
 function beginLastWords(): void {
   stdout = destination({ dest: 1, sync: true });
 }

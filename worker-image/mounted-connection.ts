@@ -1,3 +1,5 @@
+// Reads the connection Secret that is mounted in the worker's pod. Clients read it again after a rejected login, so
+// rotated credentials need no restart.
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
@@ -12,7 +14,10 @@ export function readConnectionFiles(folder: string): Record<string, string> {
   return Object.fromEntries(there.map(([key, path]) => [key, readFileSync(path, 'utf8')]));
 }
 
-/** The account for a Redis as the Secret has it now. The worker stays with its server, where its messages are. */
+/**
+ * Returns a function that reloads the credentials for a Redis. It ignores a change of server: the worker stays where
+ * its messages are.
+ */
 export function redisAgain(
   folder: string | undefined,
   side: 'broker' | 'results',
@@ -25,7 +30,7 @@ export function redisAgain(
   };
 }
 
-/** The same for RabbitMQ. */
+/** Like `redisAgain`, for RabbitMQ. */
 export function amqpAgain(folder: string | undefined, first: AmqpAddress | undefined): ReadAgain<AmqpAddress> {
   return () => {
     const { amqp, ca } = connectionIn(folder) ?? {};

@@ -1,8 +1,11 @@
+// Catches the signal that tells the worker to drain and exit. It is imported before all other modules, so that an early
+// signal is not missed.
+
 /**
- * The first SIGTERM or SIGINT since this module was loaded. It is loaded before all other modules. An earlier signal
- * ends the process, with one exception: the kernel does not deliver it to the first process of a container
- * (pid_namespaces(7)). The worker would then go on claiming tasks in a pod that was asked to stop. To avoid that, the
- * containers in a pod of a WorkerPool share one process namespace.
+ * Resolves at the first SIGTERM or SIGINT since this module was loaded. An earlier signal ends the process, with one
+ * exception: the kernel does not deliver it to PID 1 of a container (pid_namespaces(7)). The worker would then keep
+ * claiming tasks in a pod that was asked to stop. To avoid that, the containers in a pod of a WorkerPool share one
+ * process namespace.
  */
 export const stopSignal: Promise<'SIGTERM' | 'SIGINT'> = new Promise((resolve) => {
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => resolve(signal));

@@ -1,8 +1,10 @@
+// Part of `arpeggio check`: warns about values that are altered on their way into a cluster, such as a null in a task's
+// arguments, which client-side `kubectl apply` drops.
 import { payloadKeys } from '#core/resources/empty-keys.ts';
 import { findingAt, findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 
-/** Where a cluster would make something else of the file than it says. */
+/** Returns a warning for each value that a cluster would store differently from how the file has it. */
 export function apiServerChanges(manifest: Manifest): readonly Finding[] {
   const changes = manifest.changes.map(({ offset, message }) =>
     findingAt(manifest.file, offset, { severity: 'warning', message }),
@@ -16,12 +18,15 @@ export function apiServerChanges(manifest: Manifest): readonly Finding[] {
   }
 }
 
-/** The list of parameters of a template holds values only in their defaults. */
+/**
+ * Whether a field contains user data. In a template, `parameters` is a list of declarations, in which only the defaults
+ * are user data.
+ */
 function holdsValues(key: string, item: unknown): boolean {
   return key === 'parameters' ? !Array.isArray(item) : key === 'default' || payloadKeys.has(key);
 }
 
-/** Nulls in objects within arguments. */
+/** Returns the paths of the null fields within task arguments. */
 function droppedNulls(value: unknown, path: string, isArgument: boolean): readonly string[] {
   if (Array.isArray(value)) return value.flatMap((item, index) => droppedNulls(item, `${path}[${index}]`, isArgument));
   return Object.entries(fieldsOf(value)).flatMap(([key, item]) => {

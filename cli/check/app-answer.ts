@@ -1,37 +1,42 @@
+// Inspects a Celery app for `arpeggio check --app`. A Python subprocess imports the app, lists its tasks with their
+// routes, and reports which calls do not match the signature of their task. It runs no task.
 import type { ToldRoute } from '#core/from-celery/declared-options.ts';
 import type { PythonChoice } from '../local/python/python-choice.ts';
 import { PythonProgram } from '../local/python/python-program.ts';
 import type { CallShape } from './call-shapes.ts';
 
-/** A call about which `python/arpeggio_local/call_check.py` is asked. */
+/** A call that `python/arpeggio_local/call_check.py` checks against the signature of its task. */
 export interface AskedCall extends CallShape {
   readonly task: string;
 }
 
-/** Why a call does not fit its task. */
+/** Why a call does not match the signature of its task. */
 export interface Misfit {
   /** The parameters of the function, without annotations and the values of defaults: `image, width=…`. */
   readonly parameters: string;
-  /** In Python's words. */
+  /** Python's error message. */
   readonly problem: string;
-  /** A keyword of the call that the function lacks, and those that it has. */
+  /** A keyword argument of the call that the function does not accept, and those that it accepts. */
   readonly unknown?: { readonly keyword: string; readonly known: readonly string[] };
-  /** The number of arguments in front, which for an errback depends on the task. */
+  /** The number of arguments that the engine prepends. For an errback it depends on the task's signature. */
   readonly inFront: number;
-  /** The numbers of arguments in front, of 0 and 1, with which the call would fit. */
+  /** The numbers of prepended arguments, out of 0 and 1, with which the call would match. */
   readonly fitsWith: readonly number[];
-  /** A decorator or base class may change the arguments, and its code does not show whether it does. */
+  /**
+   * The mismatch is uncertain: a decorator or base class may change the arguments, and its code does not show whether
+   * it does.
+   */
   readonly isDoubtful: boolean;
 }
 
 export interface AppAnswer {
-  /** Every task of the app. Celery's own have no route. */
+  /** The route of every task of the app. Celery's built-in tasks have no route. */
   readonly tasks: Readonly<Record<string, ToldRoute>>;
-  /** One for each call: null if it fits, or if the app lacks the task. */
+  /** One entry for each call: null if the call matches, or if the app lacks the task. */
   readonly misfits: readonly (Misfit | null)[];
 }
 
-/** Imports the app in a process of its own. Throws `Unusable`. */
+/** Imports the app in a subprocess and checks the calls. Throws `Unusable`. */
 export async function askApp(choice: PythonChoice, calls: readonly AskedCall[]): Promise<AppAnswer> {
   const module = 'arpeggio_local.call_check';
   const program = await PythonProgram.start<AppAnswer>({ choice, module, answers: { calls: () => calls } });

@@ -1,23 +1,25 @@
+// Computes the shape of the call that a step makes: the number of positional arguments and the names of keyword
+// arguments. `arpeggio check --app` compares it with the signature of the Python function.
 import { elements, entries } from '#core/base/json-span.ts';
 import type { Argument, MapStep, TaskStep } from '#core/canvas/plan.ts';
 import { mapAt } from '#core/workflow/values/value.ts';
 import type { WrittenStep } from './written-steps.ts';
 
-/** What the engine puts before the `args` of a step (`core/workflow/publish/call.ts`). */
+/** What the engine prepends to the `args` of a step (`core/workflow/publish/call.ts`). */
 export type Front = 'Nothing' | 'Result' | 'Results' | 'Item' | 'Batch' | 'Unpacked' | 'Outcome' | 'Failure';
 
 /** One way in which a step calls its task, without the values. */
 export interface CallShape {
   readonly front: Front;
-  /** The number of arguments in front. It is 0 for `Failure`, where the task's signature decides. */
+  /** The number of prepended arguments. It is 0 for `Failure`, where the task's signature decides. */
   readonly inFront: number;
   readonly args: number;
   readonly keywords: readonly string[];
-  /** There may be more arguments, which only the run knows. */
+  /** The call may have more arguments, which are known only at run time. */
   readonly isOpen: boolean;
 }
 
-/** Has several shapes only for a map that unpacks items of several lengths. */
+/** Returns several shapes only for a map that unpacks items of different lengths. */
 export function callShapesOf({ plan, step, open }: WrittenStep): readonly CallShape[] {
   const map = step.input.from === 'Item' ? mapAt(plan, step.input.map) : undefined;
   const front = frontOf(step, map);

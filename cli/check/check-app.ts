@@ -1,3 +1,5 @@
+// Implements `arpeggio check --app`: verifies that the tasks that manifests name exist in the user's Celery app, accept
+// the arguments that they would get, and are routed to the expected queues.
 import type { Finding } from '../manifest/finding.ts';
 import type { AppAnswer, AskedCall } from './app-answer.ts';
 import { callShapesOf } from './call-shapes.ts';
@@ -11,15 +13,18 @@ import { writtenSteps, type WrittenStep } from './written-steps.ts';
 export interface CheckedApp {
   /** Imports the app, and runs none of its tasks. */
   readonly ask: (calls: readonly AskedCall[]) => Promise<AppAnswer>;
-  /** The tasks of the modules in TypeScript. */
+  /** The names of the tasks that TypeScript modules export. */
   readonly others: ReadonlySet<string>;
 }
 
-/** Holds the steps of sound objects, and the unique tasks of queues, against a Celery app: names, signatures and queues. */
+/**
+ * Checks the steps of valid objects, and the `unique` tasks of TaskQueues, against a Celery app: names, signatures and
+ * queues.
+ */
 export async function checkApp(checked: Checked, { ask, others }: CheckedApp): Promise<readonly Finding[]> {
   const steps = writtenSteps(checked);
   const calls = steps
-    // The spec of a sent canvas only shows it. What runs is Celery's own JSON.
+    // The spec of a sent canvas is only for display. What runs is Celery's JSON in `celeryCanvas`.
     .filter(({ spec, step }) => spec.celeryCanvas === undefined && !others.has(step.task))
     .flatMap((written) => callShapesOf(written).map((shape) => ({ written, shape })));
   const answer = await ask(calls.map(({ written, shape }) => ({ task: written.step.task, ...shape })));
@@ -42,7 +47,10 @@ export async function checkApp(checked: Checked, { ask, others }: CheckedApp): P
   ];
 }
 
-/** A task in a queue of its own may belong to another app, unless its name looks like a slip. */
+/**
+ * Reports an unknown task. It is only a warning if no known task uses its queue, because it may belong to another app,
+ * unless its name looks like a typo.
+ */
 function missing({ step, finding }: WrittenStep, names: ReadonlySet<string>, isApart: boolean): Finding {
   const near = nearestTask(step.task, [...names]);
   const said = (severity: Finding['severity'], wayOut: string): Finding =>

@@ -1,3 +1,5 @@
+// The `arpeggio check` command: validates manifest files without a cluster, prints errors and warnings, and draws each
+// valid Workflow as a graph.
 import { counted } from '#core/why/why.ts';
 import type { CheckCommand } from '../command.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
@@ -20,10 +22,10 @@ import { missingFromModules } from './check-tasks.ts';
 import { showFindings } from './show-findings.ts';
 import { checkManifests, type Checked, type CheckedWorkflow } from './check-manifests.ts';
 
-/** Of one element; a group of hundreds is told by its first members. */
+/** Maximum number of children drawn for one element. A larger group shows only its first members. */
 const mostChildren = 40;
 
-/** `arpeggio check`. Throws `Unusable`. */
+/** Runs `arpeggio check`. Throws `Unusable`. */
 export async function performCheck(command: CheckCommand, terminal: Terminal): Promise<ExitCode> {
   const files = (await Promise.all(command.files.map((file) => readSource(file)))).map(parseManifests);
   const manifests = files.flatMap((file) => file.manifests);
@@ -68,7 +70,7 @@ function drawn({ manifest, spec }: CheckedWorkflow, { graph }: CheckCommand): st
   return `${titleOf(manifest)}\n${rows.join('\n')}\n`;
 }
 
-/** The objects in which an error stands. `manifests` are in the order of their files. */
+/** Returns the objects that contain an error. `manifests` must be in file order. */
 function withErrors(manifests: readonly Manifest[], findings: readonly Finding[]): ReadonlySet<Manifest | undefined> {
   const errors = findings.filter(({ severity }) => severity === 'error');
   if (errors.length === 0) return new Set();

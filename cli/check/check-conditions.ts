@@ -1,3 +1,5 @@
+// Part of `arpeggio check`: finds the CEL expressions in the `when` fields of a Workflow, and warns about common
+// pitfalls in them.
 import { payloadKeys } from '#core/resources/empty-keys.ts';
 import { parseCondition } from '#core/expressions/condition.ts';
 import { pitfallsOf } from '#core/expressions/pitfalls.ts';
@@ -6,7 +8,7 @@ import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 
-/** Conditions that are sound and hardly say what was meant. */
+/** Warns about conditions that are valid but probably do not mean what the author intended. */
 export function checkConditions(manifest: Manifest, spec: WorkflowSpec): readonly Finding[] {
   return conditionsIn(spec, 'spec').flatMap(({ path, text }) => {
     const read = path.endsWith('.retry.when') ? parseRetryCondition(text) : parseCondition(text);

@@ -1,3 +1,5 @@
+// Validates parsed manifests offline, for `arpeggio check` and before a local run. Sends each object to the checks for
+// its kind, and returns all errors and warnings together with the objects that are valid.
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { inOrder, type Finding } from '../manifest/finding.ts';
@@ -25,25 +27,25 @@ import { checkWorkflow } from './check-workflow.ts';
 export interface CheckedWorkflow {
   readonly manifest: Manifest;
   readonly spec: WorkflowSpec;
-  /** Where its steps are written, if they come from a template. */
+  /** The WorkflowTemplate that defines the steps, if the Workflow refers to one. */
   readonly template?: Manifest;
 }
 
 export interface Checked {
-  /** Those with which nothing is wrong. */
+  /** The valid Workflows. */
   readonly workflows: readonly CheckedWorkflow[];
   readonly templates: readonly CheckedTemplate[];
-  /** Sound Workflows whose template is not among these objects. */
+  /** Valid Workflows that refer to a template that is not among these objects. */
   readonly calls: readonly Manifest[];
   readonly schedules: readonly CheckedSchedule[];
   readonly queues: readonly Manifest[];
   readonly pools: readonly Manifest[];
-  /** Objects of others, of which nothing is known here. */
+  /** Objects that are not Arpeggio resources, and are not checked. */
   readonly foreign: readonly Manifest[];
   readonly findings: readonly Finding[];
 }
 
-/** Everything that is wrong with these objects, and those that are sound. */
+/** Returns all findings about these objects, and the objects that are valid. */
 export function checkManifests(manifests: readonly Manifest[], tasks?: KnownTasks): Checked {
   const foreign = manifests.filter(isForeign);
   const ours = manifests.filter((manifest) => !isForeign(manifest));
@@ -70,7 +72,7 @@ export function checkManifests(manifests: readonly Manifest[], tasks?: KnownTask
 
 interface CheckedManifest {
   readonly findings: readonly Finding[];
-  /** Present where it is one, and sound. */
+  /** Set if the object is of that kind and valid. */
   readonly workflow?: CheckedWorkflow;
   readonly template?: CheckedTemplate;
   readonly call?: Manifest;

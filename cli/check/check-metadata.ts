@@ -1,10 +1,15 @@
+// Part of `arpeggio check`: validates the `metadata` of an object (name, namespace, labels and annotations) by the
+// rules of the Kubernetes API server.
 import { isRawNumber } from '#core/base/json-text.ts';
 import { objectName } from '#core/resources/leaf.ts';
 import { unknownField } from '#core/resources/spec-walk.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 
-/** What a user may write, and below it what an object has that was read from a cluster. */
+/**
+ * The fields that a user may write. The next list has those that the API server sets, which appear in an object read
+ * from a cluster.
+ */
 const written = ['name', 'generateName', 'namespace', 'labels', 'annotations', 'finalizers', 'ownerReferences'];
 const served = [
   'uid',
@@ -17,7 +22,7 @@ const served = [
   'selfLink',
 ];
 
-/** By kind: the objects that have its name in a label. */
+/** The kinds whose name is used as a label value, and the objects that get that label. */
 const labelledWithName: ReadonlyMap<string, string> = new Map([
   ['WorkerPool', "the pool's pods"],
   ['CronWorkflow', 'its Workflows'],
@@ -30,7 +35,7 @@ const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])
 
 type Refuse = (path: string, message: string) => void;
 
-/** What the API server would refuse in an object's metadata. */
+/** Reports what the API server would reject in an object's metadata. */
 export function checkMetadata(manifest: Manifest): readonly Finding[] {
   const said: Finding[] = [];
   const refuse: Refuse = (path, message) => said.push(findingOf(manifest, path, { severity: 'error', message }));
@@ -52,7 +57,7 @@ export function checkMetadata(manifest: Manifest): readonly Finding[] {
   return said;
 }
 
-/** A key that a template left empty is as if it were not there. */
+/** A key that a template rendered empty (null) counts as absent. */
 function isGiven(value: unknown): boolean {
   return value !== undefined && value !== null;
 }
@@ -61,7 +66,7 @@ function checkName(manifest: Manifest, refuse: Refuse): void {
   const { name, generateName } = fieldsOf(fieldsOf(manifest.value)['metadata']);
   if (!isGiven(name)) {
     if (typeof generateName !== 'string') refuse('metadata.name', 'is missing; give the object a name');
-    // A cluster puts letters behind it.
+    // The API server appends a random suffix to `generateName`.
     else if (!objectName().safeParse(`${generateName}x`).success)
       refuse('metadata.generateName', 'begins no object name: small letters, digits, - and . only');
     return;
@@ -73,7 +78,7 @@ function checkName(manifest: Manifest, refuse: Refuse): void {
     refuse('metadata.name', `may have ${longestLabel} characters at most, for it stands in a label of ${labelled}`);
 }
 
-/** Labels and annotations: texts by names. */
+/** Checks labels or annotations, which map keys to strings. */
 function checkTexts(texts: unknown, path: string, refuse: Refuse): void {
   if (!isGiven(texts)) return;
   if (typeof texts !== 'object' || Array.isArray(texts) || isRawNumber(texts)) {
@@ -114,7 +119,7 @@ function isQualifiedName(key: string): boolean {
   return more.length === 0 && isPrefixed && name.length <= longestLabel && labelText.test(name);
 }
 
-/** A step of a path, as `stepsOf` reads it. */
+/** Formats a key as a path segment that `stepsOf` can parse. */
 function stepOf(key: string): string {
   return /^[\w$-]+$/.test(key) ? key : JSON.stringify(key);
 }

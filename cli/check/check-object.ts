@@ -1,3 +1,5 @@
+// Part of `arpeggio check`: validates what every Kubernetes object has (`apiVersion`, `kind`, `metadata` and the
+// presence of `spec`), and recognises objects that are not Arpeggio resources.
 import { apiGroup, apiVersion, resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
 import { unknownField } from '#core/resources/spec-walk.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
@@ -11,16 +13,16 @@ export function kindOf({ kind }: Manifest): ResourceKind | undefined {
   return resourceKinds.find((each) => each === kind);
 }
 
-/** An object of somebody else: a Secret, a Namespace. Nothing is said about it. */
+/** Whether the object is not an Arpeggio resource, such as a Secret or a Namespace. Such objects are not checked. */
 export function isForeign({ kind, apiVersion: version }: Manifest): boolean {
-  // Argo has kinds of these names.
+  // Argo Workflows has kinds with the same names.
   if (['WorkflowTemplate', 'CronWorkflow'].includes(kind) && version.startsWith('argoproj.io/')) return true;
   return (
     kind !== '' && version !== '' && !version.startsWith(`${apiGroup}/`) && !resourceKinds.some((each) => each === kind)
   );
 }
 
-/** What is wrong with an object around its spec. */
+/** Checks everything in an object except the contents of its spec. */
 export function checkObject(manifest: Manifest): readonly Finding[] {
   const said: Finding[] = [];
   const refuse = (path: string, message: string): void => {
@@ -35,7 +37,7 @@ export function checkObject(manifest: Manifest): readonly Finding[] {
   if (kindOf(manifest) === undefined) refuse('kind', kindMessage(manifest.kind));
   for (const key of Object.keys(fields)) if (!topKeys.includes(key)) refuse(key, unknownField(key, topKeys));
   said.push(...checkMetadata(manifest));
-  // A TaskQueue may be a name and nothing else.
+  // A TaskQueue needs no spec.
   if ((fields['spec'] ?? undefined) === undefined && kindOf(manifest) !== 'TaskQueue')
     refuse('spec', 'is missing; it says what is wanted');
   return said;

@@ -1,3 +1,5 @@
+// Part of `arpeggio check`: warns about exception classes in `retry.for` whose subclasses would not be retried, because
+// a Celery worker reports only the name of an exception's class, not its base classes.
 import { payloadKeys } from '#core/resources/empty-keys.ts';
 import { isKnownClass } from '#core/celery/exception-classes.ts';
 import { failureTypes } from '#core/resources/reasons.ts';
@@ -12,7 +14,7 @@ interface NamedException {
   readonly name: string;
 }
 
-/** Exceptions of which a Celery worker would not tell those that are derived from them. The tasks that are given run on workers of ours. */
+/** Skips the tasks in `tasks`, which run on Arpeggio's Node workers, and classes whose hierarchy is known. */
 export function checkRetries(
   manifest: Manifest,
   spec: WorkflowSpec,

@@ -1,9 +1,11 @@
+// Part of `arpeggio check`: finds conflicts between objects, namely TaskQueues with ambiguous routes and objects with
+// the same name.
 import { findRouteConflicts } from '#core/routing/route-conflicts.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 import { routedQueueOf } from './routed-queue.ts';
 
-/** TaskQueues of the same file and namespace that claim a task equally, so that it would wait for ever. */
+/** Reports TaskQueues of one namespace whose routes match a task equally well, so that the task would wait forever. */
 export function checkRoutes(queues: readonly Manifest[]): readonly Finding[] {
   const namespaces = Map.groupBy(queues, ({ namespace }) => namespace);
   return [...namespaces.values()].flatMap((manifests) => {
@@ -18,7 +20,7 @@ export function checkRoutes(queues: readonly Manifest[]): readonly Finding[] {
   });
 }
 
-/** The same object twice in a file: the second would change the first, and a Workflow cannot be changed. */
+/** Reports an object that appears twice in a file. The second would update the first, and a Workflow is immutable. */
 export function checkNames(manifests: readonly Manifest[]): readonly Finding[] {
   const seen = new Map<string, Manifest>();
   return manifests.flatMap((manifest) => {

@@ -1,8 +1,10 @@
+// Evaluates the validation rules of a CRD offline: the CEL rules in `x-kubernetes-validations`, and the uniqueness of
+// list entries. This lets `arpeggio check` reject what the API server would reject.
 import { Environment } from '@marcbachmann/cel-js';
 import type { z } from 'zod';
 import { toOpenApiSchema, type OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 
-/** A rule of the API server that does not hold, and where. */
+/** A violated validation rule, and the path of the value that violates it. */
 export interface BrokenRule {
   readonly path: string;
   readonly message: string;
@@ -14,13 +16,13 @@ const language = new Environment()
   .registerFunction('string.replace(string, string): string', (text: string, from: string, to: string) =>
     text.replaceAll(from, to),
   );
-/** One schema is asked about many objects. */
+/** Cached, because many objects are checked against the same schema. */
 const openApiSchemas = new WeakMap<z.ZodType, OpenApiSchema>();
 const programs = new Map<string, ReturnType<typeof language.parse>>();
 
 /**
- * The CEL rules that the API server holds over an object, evaluated here: `value` is what the schema made of it, with
- * defaults. Rules over the old object are left to the API server, for here is none.
+ * Evaluates the CEL rules that the API server enforces on an object. `value` is the output of the schema, with defaults
+ * applied. Rules that use `oldSelf` are skipped, because there is no old object here.
  */
 export function brokenRules(schema: z.ZodType, value: unknown, path: string): readonly BrokenRule[] {
   const openApi = openApiSchemas.get(schema) ?? toOpenApiSchema(schema);
@@ -36,7 +38,7 @@ function rulesAt(schema: OpenApiSchema, value: unknown, path: string): readonly 
   return [...own, ...repetitions(schema, value, path), ...rulesWithin(schema, value, path)];
 }
 
-/** Of a list in which, by its type, nothing may stand twice. */
+/** Reports duplicates in a list whose `x-kubernetes-list-type` is `set` or `map`. */
 function repetitions(schema: OpenApiSchema, value: unknown, path: string): readonly BrokenRule[] {
   const { 'x-kubernetes-list-type': type, 'x-kubernetes-list-map-keys': keys = [] } = schema;
   if (!Array.isArray(value) || type === undefined || type === 'atomic') return [];
@@ -63,7 +65,7 @@ function rulesWithin(schema: OpenApiSchema, value: unknown, path: string): reado
   });
 }
 
-/** What cannot be evaluated here is not held against anyone. */
+/** A rule that cannot be evaluated here counts as satisfied. */
 function holds(rule: string, self: unknown): boolean {
   try {
     const program = programs.get(rule) ?? language.parse(rule);

@@ -2,7 +2,10 @@ import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 
-/** What is sound, and hardly what was meant of a run. */
+/**
+ * Part of `arpeggio check`: warns about a Workflow that is created with `cancel: true`. That is valid, but no task
+ * would run.
+ */
 export function checkRun(manifest: Manifest, { cancel, retryFailed = 0 }: WorkflowSpec): readonly Finding[] {
   if (cancel !== true) return [];
   const again = retryFailed > 0 ? ', and retryFailed begins no round while it is true' : '';

@@ -1,3 +1,5 @@
+// Part of `arpeggio check`: validates a CronWorkflow, including the Workflow that it would create, and formats its next
+// run times.
 import { withoutEmptyKeys } from '#core/resources/empty-keys.ts';
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import { cronFields } from '#core/schedules/cron-line.ts';
@@ -17,7 +19,7 @@ export interface CheckedSchedule {
 
 const shownTimes = 5;
 
-/** Checks a CronWorkflow. `checkRun` checks a Workflow, and gets one with the spec of a run. */
+/** Checks a CronWorkflow. `checkRun` is called with a sample of the Workflow that the schedule would create. */
 export function checkSchedule(
   manifest: Manifest,
   checkRun: (workflow: Manifest) => readonly Finding[],
@@ -35,7 +37,10 @@ export function checkSchedule(
   return { findings: [...checkSteps(manifest, spec), ...ofRun], schedule: { manifest, spec, timetable } };
 }
 
-/** People write a step of 90 minutes for an interval. As in cron, it runs each hour. */
+/**
+ * Warns about a cron step that exceeds the range of its field. Users write a step of 90 minutes to mean an interval,
+ * but in cron it runs every hour.
+ */
 function checkSteps(manifest: Manifest, { cron = [] }: CronWorkflowSpec): readonly Finding[] {
   return cron.flatMap((line, at) => {
     const texts = line.trim().split(/\s+/);
@@ -48,14 +53,14 @@ function checkSteps(manifest: Manifest, { cron = [] }: CronWorkflowSpec): readon
   });
 }
 
-/** A Workflow whose spec stands where `spec.workflow` does in the file. */
+/** Builds a Workflow manifest whose spec has the file position of `spec.workflow`, so that findings point there. */
 function asWorkflow(manifest: Manifest, spec: object): Manifest {
   const { node, start } = findNode(manifest.root, ['spec', 'workflow']);
   const entries = new Map([['spec', { keyStart: start, node }]]);
   return { ...manifest, kind: 'Workflow', root: { kind: 'Mapping', start, size: node.size, entries }, value: { spec } };
 }
 
-/** The rule of a schedule, and its next times as the clocks of its zone show them. */
+/** Formats the rule of a schedule and its next run times, in its time zone. */
 export function nextTimesText({ manifest, spec, timetable }: CheckedSchedule, nowMs: number): string {
   const times = timesIn(timetable, { afterMs: nowMs, throughMs: Infinity, most: shownTimes }).map((ms) => {
     const weekday = new Date(ms + timetable.zone.offsetMsAt(ms)).toUTCString().slice(0, 3);

@@ -1,3 +1,5 @@
+// Part of `arpeggio check`: validates a spec against its zod schema, and turns zod's issues into readable errors with
+// the path of each field.
 import type { z } from 'zod';
 import { isRawNumber } from '#core/base/json-text.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
@@ -15,13 +17,16 @@ const schemas = {
   CronWorkflow: cronWorkflowSpecSchema,
 } as const;
 
-/** What is wrong with the spec of a TaskQueue, WorkerPool or CronWorkflow, by its schema and then by the rules over it. */
+/**
+ * Validates the spec of a TaskQueue, WorkerPool or CronWorkflow, first against its schema and then against the CEL
+ * rules of its CRD.
+ */
 export function checkSchema(manifest: Manifest, kind: keyof typeof schemas): readonly Finding[] {
   const spec = plainNumbers(fieldsOf(manifest.value)['spec'] ?? undefined);
   if (spec === undefined) return [];
   const schema: z.ZodType = schemas[kind];
   const parsed = schema.safeParse(withoutEmptyKeys(spec));
-  // An unknown key is one, too, when it was left empty.
+  // An unknown key is an error even if its value is empty.
   const unknown = schema.safeParse(spec).error?.issues.filter(({ code }) => code === 'unrecognized_keys') ?? [];
   const issues = [...(parsed.error?.issues ?? []), ...unknown];
   const found = issues.flatMap((issue) =>
@@ -55,7 +60,10 @@ const wanted: Readonly<Record<string, string>> = {
   boolean: 'true or false',
 };
 
-/** In the words of the other checks: `must be …`, `is missing`; what the schema itself has words for keeps them. */
+/**
+ * Rewords zod's default messages in the style of the other checks: `must be …`, `is missing`. Custom messages of the
+ * schema are kept.
+ */
 function sentenceOf(issue: z.core.$ZodIssue): string {
   switch (issue.code) {
     case 'invalid_type':
@@ -78,7 +86,7 @@ function wrongTypeOf({ message, expected }: z.core.$ZodIssueInvalidType): string
   return message.includes('received undefined') ? 'is missing' : `must be ${wanted[expected] ?? expected}`;
 }
 
-/** Of what a bound speaks. */
+/** The start of a message about a minimum or maximum, which says what is limited. */
 function boundOf(origin: string): string {
   if (origin === 'string') return 'its characters must be';
   return origin === 'array' || origin === 'record' ? 'its entries must be' : 'must be';
@@ -96,7 +104,7 @@ interface Definition {
 
 type Described = { readonly def: Definition };
 
-/** What may stand in the object at a path. */
+/** Returns the fields that the schema allows in the object at a path. */
 function shapeAt(schema: Described, path: readonly PropertyKey[]): Definition['shape'] {
   let at: Described | undefined = schema;
   const steps = [...path];
@@ -110,7 +118,9 @@ function shapeAt(schema: Described, path: readonly PropertyKey[]): Definition['s
   return undefined;
 }
 
-/** A number that kept its text is an object to the schemas. */
+/**
+ * Converts raw JSON numbers, which preserve their source text, to plain numbers. The schemas would see them as objects.
+ */
 function plainNumbers(value: unknown): unknown {
   if (isRawNumber(value)) return Number(value.rawJSON);
   if (Array.isArray(value)) return value.map(plainNumbers);

@@ -1,22 +1,24 @@
+// Part of `arpeggio check`: reports task names in a Workflow that the user's task modules do not export, and suggests
+// the nearest name.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { graphOf, type GraphElement } from '#core/canvas/graph-element.ts';
 import { findingOf, type Finding, type Severity } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 
-/** The tasks there are, where they come from, and how grave it is to name another. */
+/** The tasks that exist, and how to report a name that is not among them. */
 export interface KnownTasks {
   readonly known: ReadonlySet<string>;
   readonly severity: Severity;
-  /** Such as `no module given by --tasks exports`. */
+  /** The start of the message for an unknown task, such as `no module given by --tasks exports`. */
   readonly missing: string;
-  /** There are further tasks, so no name counts as missing. */
+  /** More tasks exist than are known, so no name is reported as missing. */
   readonly hasOthers?: true;
 }
 
 export const missingFromModules = 'no module given by --tasks exports';
 
-/** Tasks that a Workflow names and that are not there. */
+/** Reports the tasks that a Workflow names and that do not exist. */
 export function checkTasks(
   manifest: Manifest,
   spec: WorkflowSpec,
@@ -35,7 +37,9 @@ export function checkTasks(
     });
 }
 
-/** Celery puts the module before a task's name, and people leave it out or write another. */
+/**
+ * Finds the most similar task name. Celery prefixes a task's name with its module, which users often omit or get wrong.
+ */
 export function nearestTask(task: string, known: readonly string[]): string | undefined {
   const ownName = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
   const near = nearestWord(ownName(task), known.map(ownName));

@@ -1,3 +1,4 @@
+// Part of `arpeggio check`: validates WorkflowTemplates, and the parameter values of Workflows that refer to one.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { withoutEmptyKeys } from '#core/resources/empty-keys.ts';
 import type { SpecProblem } from '#core/resources/spec-problem.ts';
@@ -12,14 +13,14 @@ import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 
-/** A WorkflowTemplate with which nothing is wrong. */
+/** A valid WorkflowTemplate. */
 export interface CheckedTemplate extends ParsedTemplate {
   readonly manifest: Manifest;
 }
 
 export function checkTemplate(manifest: Manifest): Result<CheckedTemplate, readonly Finding[]> {
   const { spec } = sourceOf(manifest);
-  // That is said of every kind.
+  // `checkObject` reports a missing spec, for every kind.
   if (spec === undefined || spec === null) return fail([]);
   const parsed = parseTemplate(spec);
   return parsed.ok ? ok({ ...parsed.value, manifest }) : fail(errorsAt(manifest, parsed.error));
@@ -36,12 +37,12 @@ export function sourceOf({ name, value }: Manifest): TemplateSource {
   return { metadata: { name }, spec: fieldsOf(value)['spec'] };
 }
 
-/** The spec of a Workflow that names a template. */
+/** Returns the spec of a Workflow that refers to a template. */
 export function callOf({ value }: Manifest): TemplateCall {
   return withoutEmptyKeys(fieldsOf(value)['spec']) as TemplateCall;
 }
 
-/** The template that a Workflow names. An object without a namespace may get any. */
+/** Finds the template that a Workflow refers to. An object without a namespace matches any namespace. */
 export function templateOf(manifest: Manifest, templates: readonly Manifest[]): Manifest | undefined {
   const named = templates.filter(({ name }) => name === callOf(manifest).template.name);
   return (
@@ -50,7 +51,7 @@ export function templateOf(manifest: Manifest, templates: readonly Manifest[]): 
   );
 }
 
-/** Checks a Workflow that names a template. It has a spec only if that template is among these. */
+/** Checks a Workflow that refers to a template. The result has a spec only if that template is in `templates`. */
 export function checkCall(
   manifest: Manifest,
   templates: readonly Manifest[],
@@ -63,7 +64,7 @@ export function checkCall(
     const message = 'is in none of these files, so the values are not checked; give its file too';
     return { findings: [findingOf(manifest, 'spec.template.name', { severity: 'warning', message })], isSound: true };
   }
-  // The mistakes of a template are reported where they stand.
+  // The errors of a template are reported at the template itself.
   if (!checkTemplate(template).ok) return { findings: [], isSound: false };
   const resolved = resolveTemplate(sourceOf(template), call);
   if (!resolved.ok) return { findings: errorsAt(manifest, resolved.error), isSound: false };

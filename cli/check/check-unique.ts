@@ -1,10 +1,12 @@
+// Part of `arpeggio check`: reports deduplication rules (`unique` in a TaskQueue) that would have no effect, because
+// their task does not exist or is sent to another queue.
 import type { ToldRoute } from '#core/from-celery/declared-options.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 import { namesText, nearestTask, type KnownTasks } from './check-tasks.ts';
 import { routedQueueOf } from './routed-queue.ts';
 
-/** An entry of `unique` in a TaskQueue of a file. */
+/** An entry of `unique` in a TaskQueue manifest. */
 interface WrittenUnique {
   readonly queue: Manifest;
   readonly task: string;
@@ -22,7 +24,7 @@ function writtenUnique(queues: readonly Manifest[]): readonly WrittenUnique[] {
   });
 }
 
-/** Entries of `unique` whose task is not there, so that they would merge nothing. */
+/** Reports entries of `unique` whose task does not exist, so that they would deduplicate nothing. */
 export function checkUniqueTasks(queues: readonly Manifest[], tasks: KnownTasks): readonly Finding[] {
   const { known, severity, missing, hasOthers } = tasks;
   const names = new Set([...known].filter((name) => !name.startsWith('celery.')));
@@ -36,7 +38,7 @@ export function checkUniqueTasks(queues: readonly Manifest[], tasks: KnownTasks)
     });
 }
 
-/** Entries of `unique` in a queue to which the app does not send their task. */
+/** Reports entries of `unique` in a queue to which the app does not send their task. */
 export function checkUniqueRoutes(
   queues: readonly Manifest[],
   routes: ReadonlyMap<string, ToldRoute>,

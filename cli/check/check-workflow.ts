@@ -5,10 +5,13 @@ import { canvasOfSpec } from '#io/compression/packed-canvas.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 
-/** The spec of a Workflow, or all that is wrong with it. */
+/**
+ * Parses and validates the spec of a Workflow manifest, including its `celeryCanvas`. Returns the spec, or all errors
+ * with their positions in the file.
+ */
 export function checkWorkflow(manifest: Manifest): Result<WorkflowSpec, readonly Finding[]> {
   const { spec } = fieldsOf(manifest.value);
-  // That is said of every kind.
+  // `checkObject` reports a missing spec, for every kind.
   if (spec === undefined || spec === null) return fail([]);
   const parsed = parseWorkflowSpec(spec);
   if (!parsed.ok)

@@ -1,10 +1,12 @@
+// Builds the message of `arpeggio check --app` for a step whose arguments do not match the signature of its Python
+// task.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import type { Finding } from '../manifest/finding.ts';
 import type { Misfit } from './app-answer.ts';
 import type { CallShape, Front } from './call-shapes.ts';
 import type { WrittenStep } from './written-steps.ts';
 
-/** How each is shown in a call, and the sentence that explains it. */
+/** For each kind of prepended argument: its placeholder in the printed call, and the sentence that explains it. */
 const fronts: Readonly<Record<Front, readonly [shown: string, explained: string]>> = {
   Nothing: ['', 'no result comes before args here'],
   Result: ['<result>', 'the result of the step before comes first'],

@@ -3,7 +3,7 @@ import { defaultConnectionName } from '#core/resources/task-queue.ts';
 import type { RoutedQueue } from '#core/routing/route-table.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 
-/** A TaskQueue of a file as routing sees it. */
+/** Extracts the routing settings from a TaskQueue manifest, with defaults applied. The manifest need not be valid. */
 export function routedQueueOf({ name, value }: Manifest): RoutedQueue {
   const { queueName, connection, routes, largeValues } = fieldsOf(fieldsOf(value)['spec']);
   return {

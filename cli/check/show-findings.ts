@@ -1,10 +1,12 @@
+// Prints the errors and warnings found in manifests to the terminal, and collapses long series of similar ones into a
+// count.
 import { findingText, type Finding } from '../manifest/finding.ts';
 import type { Terminal } from '../show/terminal.ts';
 
-/** Of findings that say the same of other values, so many are shown; the rest is counted. */
+/** Maximum number of findings shown that differ only in their values. The others are counted. */
 const shownOfAKind = 5;
 
-/** Findings as lines of text, one each. */
+/** Prints one line for each finding. */
 export function showFindings(findings: readonly Finding[], terminal: Terminal): void {
   const kinds = Map.groupBy(findings, kindOf);
   const hidden = new Set([...kinds.values()].flatMap((alike) => alike.slice(shownOfAKind)));
@@ -26,7 +28,10 @@ function show({ severity }: Finding, text: string, terminal: Terminal): void {
   terminal.err(`${text.replace(mark, () => terminal.style(severity === 'error' ? 'red' : 'yellow', mark))}\n`);
 }
 
-/** What a finding says when names, numbers and texts of the file are taken out of it. */
+/**
+ * The key by which similar findings are grouped: the message without the names, numbers and strings that come from the
+ * file.
+ */
 function kindOf({ severity, message }: Finding): string {
   return `${severity} ${message.replaceAll(/"(?:[^"\\]|\\.)*"|\S*[\d_/[\]{}]\S*/g, '')}`;
 }

@@ -1,3 +1,5 @@
+// Part of `arpeggio check --app`: routes each step with the TaskQueues in the checked files. Warns if a step has no
+// queue, if no WorkerPool consumes its queue, or if the Celery app routes the task elsewhere.
 import { defined } from '#core/base/defined.ts';
 import type { ToldRoute } from '#core/from-celery/declared-options.ts';
 import { buildRouteTable, lastResort, resolveQueue, type RouteTable } from '#core/routing/route-table.ts';
@@ -9,11 +11,14 @@ import type { WrittenStep } from './written-steps.ts';
 
 interface Namespace {
   readonly table: RouteTable;
-  /** The TaskQueues that pools take from. Undefined if the files have no pool. */
+  /** The TaskQueues that pools consume. Undefined if the files have no pool. */
   readonly served: ReadonlySet<unknown> | undefined;
 }
 
-/** Where the TaskQueues of the files send each step. All findings are warnings, because a cluster may have more. */
+/**
+ * Resolves the TaskQueue of each step. All findings are warnings, because a cluster may have more objects than the
+ * files.
+ */
 export class StepQueues {
   readonly #checked: Pick<Checked, 'queues' | 'pools'>;
   readonly #namespaces = new Map<string, Namespace>();
@@ -22,13 +27,13 @@ export class StepQueues {
     this.#checked = checked;
   }
 
-  /** The name of the step's TaskQueue, also if the files lack it. */
+  /** Returns the name of the step's TaskQueue, even if the files lack it. */
   nameOf(written: WrittenStep): string {
     const found = this.#resolve(written, written.step.queue);
     return found.ok ? found.value.name : (written.step.queue ?? written.spec.defaultQueue ?? lastResort);
   }
 
-  /** `route` is where the app's own clients send the task. */
+  /** `route` is where the app's Celery clients send the task. */
   findingsOf(written: WrittenStep, route: ToldRoute | undefined): readonly Finding[] {
     const { step, open, finding } = written;
     if (this.#in(written.namespace).table.byName.size === 0) return [];
@@ -50,7 +55,7 @@ export class StepQueues {
     return `${written.step.task} goes to TaskQueue ${name}, and no WorkerPool of these files takes from it; add it to the queues of one`;
   }
 
-  /** A Workflow does not ask the app's router, which surprises those who wrote `queue=` on a task. */
+  /** A Workflow does not use the app's router, which surprises users who set `queue=` on a task. */
   #elsewhere(written: WrittenStep, { queue, isDefault, doubt }: ToldRoute = {}): string | undefined {
     const { task, queue: named } = written.step;
     const found = this.#resolve(written, named);
@@ -70,7 +75,7 @@ export class StepQueues {
     return known;
   }
 
-  /** An object without a namespace may get any. */
+  /** An object without a namespace matches any namespace. */
   #read(namespace: string): Namespace {
     const isThere = (each: Manifest): boolean => namespace === '' || [namespace, ''].includes(each.namespace);
     const specOf = ({ value }: Manifest) => fieldsOf(fieldsOf(value)['spec']);

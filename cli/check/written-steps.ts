@@ -1,3 +1,5 @@
+// Lists every task step in the checked Workflows, WorkflowTemplates and CronWorkflows, with its position in the file.
+// `arpeggio check --app` compares these steps with a Celery app.
 import { planOf } from '#core/canvas/compile.ts';
 import { graphOf, numberedElements } from '#core/canvas/graph-element.ts';
 import { normalise } from '#core/canvas/normalise.ts';
@@ -13,16 +15,16 @@ import type { Checked } from './check-manifests.ts';
 import type { CheckedSchedule } from './check-schedule.ts';
 import { sourceOf, templateOf } from './check-templates.ts';
 
-/** A task of a run that the files could start, and the place where it is written. */
+/** A task step of a run that the files could start, linked to its position in the manifest. */
 export interface WrittenStep {
   readonly plan: Plan;
   readonly step: TaskStep;
   readonly spec: WorkflowSpec;
-  /** Empty where the object names none. */
+  /** Empty if the object has no namespace. */
   readonly namespace: string;
-  /** The fields whose values are made up, because a caller of the template gives them. */
+  /** The fields that come from template parameters, and therefore have only sample values. */
   readonly open: ReadonlySet<OpenField>;
-  /** A finding about the step, or about one of its fields, such as `.kwargs`. */
+  /** Creates a finding about the step, or about one of its fields, such as `.kwargs`. */
   readonly finding: (said: Pick<Finding, 'severity' | 'message'>, field?: string) => Finding;
 }
 
@@ -30,13 +32,13 @@ export type OpenField = 'args' | 'kwargs' | 'over' | 'queue' | 'escalateTo' | 'd
 
 interface WrittenRun {
   readonly spec: WorkflowSpec;
-  /** The object that has the steps. */
+  /** The object that defines the steps. */
   readonly manifest: Manifest;
   readonly namespace: string;
   readonly isSample?: true;
 }
 
-/** Every task of these Workflows, templates and CronWorkflows. A template's come once more for each caller. */
+/** Returns every task step of these objects. The steps of a template are repeated for each object that uses it. */
 export function writtenSteps({ workflows, templates, schedules }: Checked): readonly WrittenStep[] {
   const known = templates.map(({ manifest }) => manifest);
   const runs: readonly WrittenRun[] = [

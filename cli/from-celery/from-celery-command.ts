@@ -1,3 +1,6 @@
+// The `arpeggio from-celery` command: converts JSON from a Celery app to manifests, and prints them as YAML. A canvas
+// becomes a Workflow, `task_routes` become TaskQueues, and with `--beat` the entries of `beat_schedule` become
+// CronWorkflows.
 import { basename, extname } from 'node:path';
 import { defined } from '#core/base/defined.ts';
 import { parseSpelled } from '#core/base/json-part.ts';
@@ -18,11 +21,11 @@ import type { Terminal } from '../show/terminal.ts';
 interface Printed {
   readonly objects: readonly object[];
   readonly notes: readonly string[];
-  /** What is missing from the objects, so that they must not be taken for the whole. */
+  /** What could not be converted. If there are errors, the objects are incomplete. */
   readonly errors?: readonly string[];
 }
 
-/** `arpeggio from-celery`. Throws `Unusable`. */
+/** Runs `arpeggio from-celery`. Throws `Unusable`. */
 export async function performFromCelery(command: FromCeleryCommand, terminal: Terminal): Promise<ExitCode> {
   const file = await readSource(command.file, mostCanvasBytes);
   const { objects, notes, errors = [] } = printedOf(file, command);

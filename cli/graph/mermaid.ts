@@ -1,7 +1,8 @@
+// Renders the graph of a Workflow as a Mermaid flowchart, for `arpeggio check --graph mermaid`.
 import { parentsAmong } from '#core/canvas/depends-on.ts';
 import { rowText, type GraphElement, type GraphRole } from '#core/canvas/graph-element.ts';
 
-/** The ends of a drawn element: where an arrow comes in, where one goes out. */
+/** The node ids at which arrows enter and leave a drawn element. */
 interface Ends {
   readonly entries: readonly string[];
   readonly exits: readonly string[];
@@ -9,7 +10,7 @@ interface Ends {
 
 const handlerRoles: ReadonlySet<GraphRole> = new Set(['link', 'linkError', 'finally']);
 
-/** A graph in Mermaid's language, as Markdown on most forges shows it. */
+/** Returns the Mermaid source of a graph. Most code hosts render it in Markdown. */
 export function mermaidText(root: GraphElement): string {
   const drawing = new Drawing();
   drawing.draw(root);
@@ -89,7 +90,7 @@ class Drawing {
     };
   }
 
-  /** Many to many go through a point, or the drawing is all arrows. */
+  /** Connects nodes. Many-to-many connections go through a junction node, so that arrows do not clutter the drawing. */
   #join(exits: readonly string[], entries: readonly string[]): void {
     if (exits.length > 1 && entries.length > 1) {
       const point = this.#node(' ', ['((', '))']);
@@ -117,7 +118,7 @@ class Drawing {
   }
 }
 
-/** The arrows show the role of an element and what it waits for. */
+/** The label of a node. It omits the element's role and dependencies, because the arrows show them. */
 function titleOf({ dependsOn: _, ...element }: GraphElement): string {
   return rowText({ ...element, role: 'member' });
 }

@@ -1,22 +1,27 @@
+// Flattens the graph of a Workflow into the rows of a text tree with box-drawing characters. Long lists of children are
+// truncated.
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 
-/** One line of a tree: what leads to the element, and the element, or how many siblings were left out there. */
+/**
+ * One row of a tree: its prefix of branch characters (`lead`), and either an element or the number of siblings omitted
+ * there.
+ */
 export interface TreeRow {
   readonly lead: string;
   readonly element?: GraphElement;
   readonly hidden?: number;
-  /** The elements that `hidden` counts. */
+  /** The omitted elements that `hidden` counts. */
   readonly others?: readonly GraphElement[];
 }
 
 export interface TreeOptions {
-  /** Children of one element that are shown; the rest is counted. */
+  /** Maximum number of children shown for one element. The others are counted. */
   readonly mostChildren: number;
-  /** Children that are shown first when not all are; default: none, so the order of the file decides. */
+  /** Ranks children when not all fit: those with higher values are shown. By default the first ones in the file are. */
   readonly mattersMore?: (element: GraphElement) => number;
 }
 
-/** A graph as lines, the root first. */
+/** Returns the rows of a graph, starting with the root. */
 export function treeRows(root: GraphElement, options: TreeOptions): readonly TreeRow[] {
   return [{ lead: '', element: root }, ...rowsBelow(root, '', options)];
 }

@@ -1,21 +1,23 @@
+// The context that every subcommand of `kubectl arpeggio` receives (cluster, terminal, arguments and options), and
+// accessors for its options.
 import type { Terminal } from '../show/terminal.ts';
 import type { Cluster } from './cluster.ts';
 
-/** One command of `kubectl arpeggio`, as it was typed. */
+/** One invocation of a `kubectl arpeggio` subcommand. */
 export interface Call {
   readonly cluster: Cluster;
   readonly terminal: Terminal;
-  /** What stands behind the command, without options. */
+  /** The positional arguments after the name of the subcommand. */
   readonly words: readonly string[];
   readonly options: Readonly<Record<string, unknown>>;
   /** Aborted by Ctrl-C. */
   readonly signal: AbortSignal;
 }
 
-/** Does the work of a command, and resolves to the exit code. Throws `Unusable` and `KubeError`. */
+/** Runs a subcommand, and resolves to the exit code. Throws `Unusable` and `KubeError`. */
 export type Perform = (call: Call) => Promise<number>;
 
-/** The value of an option that takes one. */
+/** Returns the value of a string option. */
 export function textOption({ options }: Pick<Call, 'options'>, name: string): string | undefined {
   const value = options[name];
   return typeof value === 'string' ? value : undefined;

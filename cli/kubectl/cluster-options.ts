@@ -1,9 +1,11 @@
+// Declares kubectl's connection flags (`--namespace`, `--context`, `--kubeconfig`, `--as` and so on), so that `kubectl
+// arpeggio` accepts them as kubectl does.
 import { Option, type OptionValues } from 'commander';
 import type { KubectlFlags } from '#io/kube/kubeconfig/choose-context.ts';
 
 export const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
 
-/** The options of kubectl that few people type. The help names them in one line. */
+/** The rarely used flags of kubectl. The help only lists their names, in one line. */
 const rarer = [
   new Option('--cluster <name>', 'the cluster of the kubeconfig'),
   new Option('--user <name>', 'the user of the kubeconfig'),
@@ -20,7 +22,7 @@ const rarer = [
   new Option('--as-user-extra <key=value>', 'an extra to impersonate; may be repeated').argParser(repeated),
 ].map((option) => option.hideHelp());
 
-/** The options of kubectl that say where it goes and as whom. */
+/** The flags of kubectl that select the cluster, namespace and user. */
 export const clusterOptions: readonly Option[] = [
   new Option('-n, --namespace <name>', 'the namespace; default: that of the context'),
   new Option('--context <name>', 'the context of the kubeconfig'),
@@ -34,7 +36,9 @@ export function kubectlFlagsIn(values: OptionValues): KubectlFlags {
   return Object.fromEntries(clusterOptions.map((option) => [option.name(), values[option.attributeName()]]));
 }
 
-/** Rewrites what kubectl accepts and commander does not: `-n=ml`, and a switch with `=true` or `=false`. */
+/**
+ * Rewrites syntax that kubectl accepts and commander does not: `-n=ml`, and a boolean flag with `=true` or `=false`.
+ */
 export function inCommanderSpelling(words: readonly string[]): readonly string[] {
   return words.flatMap((word) => {
     if (word === '--insecure-skip-tls-verify=false') return [];

@@ -1,24 +1,28 @@
+// Creates the Kubernetes client of `kubectl arpeggio` from the user's kubeconfig and kubectl flags.
 import { isatty } from 'node:tty';
 import { noTelemetry } from '#core/telemetry/telemetry.ts';
 import { KubeClient } from '#io/kube/client.ts';
 import type { KubectlFlags } from '#io/kube/kubeconfig/choose-context.ts';
 import { loadKubeconfig, type Kubeconfig } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 
-/** The cluster that the caller's kubeconfig names, with the caller's rights. */
+/** The selected cluster of the kubeconfig, with a client that has the user's permissions. */
 export interface Cluster extends Kubeconfig {
   readonly client: KubeClient;
 }
 
 export interface ClusterOptions {
-  /** Hears what the cluster says beside its answers: that the Redis of some queues is away, say. */
+  /**
+   * Receives the warnings that the API server sends with its responses, for example that the Redis of some queues is
+   * unreachable.
+   */
   readonly warn?: (text: string) => void;
-  /** Ends a login helper that still runs. */
+  /** Stops a credential plugin that is still running. */
   readonly signal?: AbortSignal;
-  /** Whether a login helper may read from the terminal. Default: if stdin is one. */
+  /** Whether a credential plugin may read from the terminal. By default it may if stdin is a terminal. */
   readonly hasTerminal?: boolean;
 }
 
-/** Opens no connection yet. Throws `KubeconfigError` if the kubeconfig cannot be used. */
+/** Does not connect yet. Throws `KubeconfigError` if the kubeconfig is unusable. */
 export function openCluster(flags: KubectlFlags, { warn, ...login }: ClusterOptions = {}): Cluster {
   const kubeconfig = loadKubeconfig(flags, { env: process.env, hasTerminal: isatty(0), ...login });
   return { ...kubeconfig, client: new KubeClient(kubeconfig.credentials, noTelemetry, warn) };

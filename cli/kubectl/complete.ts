@@ -1,3 +1,4 @@
+// Shell completion for `kubectl arpeggio`: suggests subcommands, options, and the names of objects in the cluster.
 import { Command } from 'commander';
 import type { KubectlFlags } from '#io/kube/kubeconfig/choose-context.ts';
 import { listObjects } from '#io/kube/list.ts';
@@ -8,18 +9,21 @@ import { openCluster } from './cluster.ts';
 import { kinds } from './objects.ts';
 import { subcommands } from './subcommands.ts';
 
-/** kubectl runs the file `kubectl_complete-arpeggio` in the PATH with the words so far, and offers what it prints. */
+/**
+ * kubectl runs the executable `kubectl_complete-arpeggio` from the PATH with the words typed so far, and offers what it
+ * prints.
+ */
 export const completionScript = `#!/bin/sh
 # Save it as kubectl_complete-arpeggio in a folder of the PATH, and make it executable.
 exec kubectl-arpeggio __complete "$@"
 `;
 
-/** Tells the shell to offer no files. */
+/** The completion directive that stops the shell from suggesting file names. */
 const noFiles = ':4';
 const filesToo = ':0';
 const patienceMs = 3_000;
 
-/** Prints what can stand in place of the last word, one in a line with its description. */
+/** Prints the completions of the last word, one per line with its description. */
 export async function complete(program: Command, words: readonly string[], terminal: Terminal): Promise<void> {
   const before = words.slice(0, -1);
   const last = words.at(-1) ?? '';
@@ -41,7 +45,7 @@ function optionsOf(program: Command, name: string | undefined): readonly string[
   );
 }
 
-/** Nobody waits for a cluster that does not answer: then nothing is offered. */
+/** Lists the names of objects. Returns none if the cluster fails or is slow, so that completion never hangs. */
 async function namesOf(kind: keyof typeof kinds | undefined, before: readonly string[]): Promise<readonly string[]> {
   if (kind === undefined) return [];
   try {

@@ -1,10 +1,11 @@
+// Turns the usage, kubeconfig and Kubernetes API errors of `kubectl arpeggio` into one-line messages with advice.
 import { plainLine } from '#core/base/plain-text.ts';
 import { withNeededRole } from '#core/resources/needed-role.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import { KubeconfigError } from '#io/kube/kubeconfig/kubeconfig-error.ts';
 import { Unusable } from '../exit-code.ts';
 
-/** What went wrong, for a person, with the way out. Undefined for a fault of this program. */
+/** Returns undefined for any other error, which indicates a bug in this program. */
 export function failureText(error: unknown): string | undefined {
   if (error instanceof Unusable || error instanceof KubeconfigError) return plainLine(error.message);
   return isKubeError(error) ? plainLine(kubeText(error)) : undefined;
@@ -23,7 +24,7 @@ function kubeText(error: KubeError): string {
       return `${said}; does kubectl get namespaces work?`;
     case 'NotFound':
       if (/^namespaces ".*" not found$/.test(said)) return `${said}; name another with -n`;
-      // Objects that are missing have been said by name.
+      // Commands report a missing object by name before this point, so what is missing here is the resource type.
       return `${said}; is Arpeggio installed in this cluster? kubectl arpeggio doctor says it`;
     default:
       return said;

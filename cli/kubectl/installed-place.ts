@@ -1,3 +1,5 @@
+// Finds the namespace in which Arpeggio is installed, for `kubectl arpeggio doctor` and `dashboard`: from
+// `--arpeggio-namespace`, else from the APIService of the data API, else the default.
 import { dataApiRegistration } from '#core/resources/queue-contents/data-api-group.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -7,7 +9,7 @@ import { textOption, type Call } from './call.ts';
 
 export interface InstalledPlace {
   readonly namespace: string;
-  /** Nothing has named it: it is only the usual one. */
+  /** Neither the flag nor the APIService named a namespace, so this is only the default. */
   readonly isAssumed: boolean;
 }
 
@@ -18,8 +20,8 @@ interface Registration extends KubeObject {
 export const elsewhereHint = 'if Arpeggio is installed elsewhere, say where with --arpeggio-namespace';
 
 /**
- * Where the chart is installed. Labels must not decide that, because any tenant can give them to an object of their own.
- * An APIService belongs to no namespace, so tenants cannot write it.
+ * Does not search by labels, because any tenant can put them on an object of their own. An APIService is
+ * cluster-scoped, so tenants cannot write it.
  */
 export async function installedPlace(call: Call): Promise<InstalledPlace> {
   const given = textOption(call, 'arpeggioNamespace') ?? '';

@@ -1,3 +1,5 @@
+// Looks up and lists Arpeggio's objects for the commands of `kubectl arpeggio`. A run may be a Workflow or a CanvasRun,
+// and can be named by `@latest` or by its Celery task id.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { canvasRunParts } from '#core/queue-contents/select-canvas-runs.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -18,7 +20,7 @@ import {
   type RunChoice,
 } from './runs/canvas-runs.ts';
 
-/** The kinds by the names that people give them. */
+/** The resources, by the short names that users type. */
 export const kinds = {
   workflow: resources.workflows,
   queue: resources.taskQueues,
@@ -28,27 +30,27 @@ export const kinds = {
 } as const satisfies Record<string, Resource>;
 export type Kind = keyof typeof kinds;
 
-/** Stands for the newest run of the namespace. */
+/** The name that refers to the newest run of the namespace. */
 const latest = '@latest';
 
-/** All objects of a kind that the call is about: of its namespace, or of all with `-A`. */
+/** Lists all objects of a kind in the selected namespace, or in all namespaces with `-A`. */
 export async function listAll<T extends KubeObject>(call: Call, resource: Resource): Promise<T[]> {
   const namespace = isSet(call, 'allNamespaces') ? {} : { namespace: call.cluster.namespace };
   const { objects } = await listObjects<T>(call.cluster.client, { resource, ...namespace }, call.signal);
   return objects;
 }
 
-/** The Workflows that the call is about, and the newest runs without one. */
+/** Lists the Workflows and the newest CanvasRuns in the selected namespace, or in all with `-A`. */
 export async function listRuns(call: Call, choice: Omit<RunChoice, 'namespace'>): Promise<FoundRuns> {
   const namespace = isSet(call, 'allNamespaces') ? undefined : call.cluster.namespace;
-  // In this order, a run that gets its Workflow in between is seen twice rather than never.
+  // CanvasRuns are listed first, so that a run that is promoted in between is seen twice rather than missed.
   const { runs, hasMore } = await listCanvasRuns(call, { ...choice, namespace });
   const workflows = await listAll<Run>(call, resources.workflows);
   const keys = new Set(workflows.map(keyOf));
   return { runs: newestLast([...workflows, ...runs.filter((run) => !keys.has(keyOf(run)))]), hasMore };
 }
 
-/** Throws `Unusable` with the nearest name if there is none of this name. */
+/** Throws `Unusable`, suggesting the nearest name, if there is no such object. */
 export async function findObject<T extends KubeObject>(call: Call, kind: Kind, name: string): Promise<T> {
   const { client, namespace } = call.cluster;
   const resource = kinds[kind];
@@ -67,12 +69,14 @@ export async function findObject<T extends KubeObject>(call: Call, kind: Kind, n
   throw new Unusable(missing({ kind: resource.kind, name, namespace }, objects));
 }
 
-/** A Workflow, or a run without one. The id under which a Celery client sent a canvas counts as its name. */
+/** Finds a Workflow or a CanvasRun. The task id under which a Celery client sent a canvas also works as its name. */
 export async function findWorkflow(call: Call, name: string): Promise<Run> {
   return findObject<Run>(call, 'workflow', name);
 }
 
-/** The name of a Workflow contains the id of its canvas only if that is a UUID. */
+/**
+ * Compares the annotation, because the name of a Workflow contains the task id of its canvas only if that is a UUID.
+ */
 function isSentAs({ metadata }: KubeObject, taskId: string): boolean {
   return metadata.annotations?.['arpeggio.dev/celery-task-id'] === taskId;
 }
@@ -84,12 +88,12 @@ async function findCanvas<T extends KubeObject>(call: Call, kind: Kind, word: st
     await warnOfUnread(call, error, namespace);
     return undefined;
   });
-  // A run leaves the data API only after its Workflow exists.
+  // A CanvasRun disappears from the data API only after its Workflow exists.
   const name = word.startsWith('canvas-') ? word : `canvas-${word}`;
   return inRedis ?? readObject<T>(client, resources.workflows, { namespace, name });
 }
 
-/** The newest run without a Workflow, if it is newer than this Workflow. */
+/** Returns the newest CanvasRun, if it is newer than the given Workflow. */
 async function newerCanvas<T extends KubeObject>(call: Call, kind: Kind, than: T | undefined): Promise<T | undefined> {
   if (kind !== 'workflow') return undefined;
   const { namespace } = call.cluster;
@@ -97,11 +101,11 @@ async function newerCanvas<T extends KubeObject>(call: Call, kind: Kind, than: T
   for (const fieldSelector of canvasRunParts)
     firsts.push(...(await listCanvasRuns(call, { namespace, most: 1, fieldSelector })).runs);
   const newest = newestLast(firsts).at(-1);
-  // A list leaves the canvas out.
+  // Reads the run again, because list responses omit the canvas.
   return newest === undefined || newest === than ? undefined : findCanvas<T>(call, kind, newest.metadata.name);
 }
 
-/** Throws `Unusable` unless the call names exactly one. */
+/** Returns the only positional argument. Throws `Unusable` unless there is exactly one. */
 export function onlyWord({ words }: Call, what: string): string {
   const [word, ...others] = words;
   if (word === undefined) throw new Unusable(`give ${what}, or ${latest} for the newest`);
@@ -109,7 +113,10 @@ export function onlyWord({ words }: Call, what: string): string {
   return word;
 }
 
-/** The queues and pools beside an object. What the caller may not list is left out. */
+/**
+ * Lists the TaskQueues and WorkerPools that are needed to explain why something waits. A list that cannot be read is
+ * undefined.
+ */
 export async function surroundingsOf({ cluster, signal }: Call, namespace?: string): Promise<Surroundings> {
   const scope = namespace === undefined ? {} : { namespace };
   const list = async <T extends KubeObject>(resource: Resource): Promise<readonly T[] | undefined> => {
@@ -126,7 +133,7 @@ export async function surroundingsOf({ cluster, signal }: Call, namespace?: stri
   return { queues, pools, nowMs: Date.now() };
 }
 
-/** The surroundings of each namespace, among those of all. */
+/** Splits a cluster-wide context into one for each namespace. */
 export function byNamespace({ queues, pools, nowMs }: Surroundings): (namespace: string) => Surroundings {
   const queuesIn = Map.groupBy(queues ?? [], ({ metadata }) => metadata.namespace);
   const poolsIn = Map.groupBy(pools ?? [], ({ metadata }) => metadata.namespace);

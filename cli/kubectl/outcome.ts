@@ -1,14 +1,17 @@
 import { exitCodes } from '../exit-code.ts';
 
-/** How `kubectl arpeggio` ends when it waits for a run; scripts may rely on these. */
+/**
+ * The exit codes of `kubectl arpeggio`. A command that waits for a run reports the run's outcome with them, and scripts
+ * may rely on that.
+ */
 export const outcomes = {
   ...exitCodes,
-  /** The run was cancelled. 130 stands for Ctrl-C, which leaves the run alone. */
+  /** The run was cancelled. This differs from 130 (Ctrl-C), after which the run continues. */
   RunCancelled: 3,
   DeadlineExceeded: 4,
 } as const;
 
-/** The exit code for the state in which a run ended. */
+/** Returns the exit code for the final state of a run. */
 export function outcomeOf(state: string): number {
   if (state === 'Succeeded') return outcomes.Succeeded;
   if (state === 'Cancelled') return outcomes.RunCancelled;

@@ -1,3 +1,4 @@
+// Implements the `-o json|yaml|name|wide` option of `kubectl arpeggio`.
 import { plainJson } from '#core/base/plain-text.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { apiVersionOf, type Resource } from '#io/kube/resource.ts';
@@ -8,7 +9,7 @@ import { textOption, type Call } from './call.ts';
 const formats = ['json', 'yaml', 'name', 'wide'] as const;
 type Format = (typeof formats)[number];
 
-/** What `-o` says; undefined without it. */
+/** Returns the format that `-o` selects, or undefined without it. Throws `Unusable` for an unknown format. */
 export function formatOf(call: Call): Format | undefined {
   const asked = textOption(call, 'output');
   if (asked === undefined) return undefined;
@@ -17,7 +18,7 @@ export function formatOf(call: Call): Format | undefined {
   return format;
 }
 
-/** Prints objects as `kubectl get -o` does. Returns false where a table is wanted. */
+/** Prints objects as `kubectl get -o` does. Returns false if the caller should print a table instead. */
 export function printObjects(
   call: Call,
   resource: Resource,
@@ -33,7 +34,9 @@ export function printObjects(
   return true;
 }
 
-/** Prints any value as `-o` says. Returns false where text for people is wanted. */
+/**
+ * Prints any value as JSON or YAML if `-o` selects one of them. Returns false if the caller should print text instead.
+ */
 export function printValue(call: Call, value: object): boolean {
   const format = formatOf(call);
   if (format === 'yaml') call.terminal.out(yamlText(value));

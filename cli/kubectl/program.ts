@@ -1,3 +1,5 @@
+// Builds the command-line parser of `kubectl arpeggio` with commander, runs the selected subcommand against the
+// cluster, and maps errors to messages and exit codes.
 import { Command, CommanderError, type OptionValues } from 'commander';
 import { plainLine } from '#core/base/plain-text.ts';
 import { openTerminal, type Terminal } from '../show/terminal.ts';
@@ -35,7 +37,7 @@ export async function performPlugin(argv: readonly string[], signal: AbortSignal
     await program.parseAsync(inCommanderSpelling(argv), { from: 'user' });
     return code;
   } catch (error) {
-    // Commander has said what is wrong, or what was asked for.
+    // Commander has already printed the usage error, the help or the version.
     if (error instanceof CommanderError) return error.exitCode === 0 ? outcomes.Succeeded : outcomes.Unusable;
     if (signal.aborted) return outcomes.Cancelled;
     const text = failureText(error);
@@ -64,7 +66,7 @@ async function perform(subcommand: Subcommand, call: Omit<Call, 'cluster'>): Pro
 
 type Act = (subcommand: Subcommand, words: readonly string[], options: OptionValues) => Promise<void>;
 
-/** The commands with their options. kubectl's own options stand before or behind the command. */
+/** Builds the parser for all subcommands. kubectl's flags may come before or after the subcommand. */
 export function programOf(terminal: Pick<Terminal, 'out' | 'err'>, act: Act): Command {
   const program = new Command('kubectl arpeggio');
   for (const option of clusterOptions) program.addOption(option);
@@ -81,7 +83,7 @@ export function programOf(terminal: Pick<Terminal, 'out' | 'err'>, act: Act): Co
   for (const subcommand of subcommands) {
     const command = program.command(subcommand.usage).description(subcommand.summary);
     for (const [flags, description] of subcommand.options) {
-      // Commander's own `...` would also take the words that follow the value.
+      // Commander's variadic `...` would also consume the arguments after the value.
       if (flags.endsWith('...>')) command.option(flags.replace('...>', '>'), description, repeated);
       else command.option(flags, description);
     }

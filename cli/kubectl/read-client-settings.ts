@@ -11,7 +11,10 @@ interface Secret extends KubeObject {
   readonly data?: Readonly<Record<string, string>>;
 }
 
-/** A Secret that cannot be read is no failure of the command that has just succeeded: the text then says why. */
+/**
+ * An unreadable Secret must not fail the command that has just succeeded, so the returned text explains the problem
+ * instead.
+ */
 export async function readClientSettings(
   client: KubeClient,
   wanted: Omit<ConnectionSecret, 'connection'>,

@@ -1,4 +1,4 @@
-/** Flags that several commands have, each with its description. */
+// Flags that several subcommands of `kubectl arpeggio` share, each with its help text.
 
 export const output = ['-o, --output <format>', 'json, yaml, name or wide'] as const;
 export const parameter = [

@@ -1,13 +1,16 @@
 import type { Perform } from './call.ts';
 
-/** One command of `kubectl arpeggio`. Its code is loaded when it is called, so that each starts quickly. */
+/**
+ * The definition of a `kubectl arpeggio` subcommand. Its implementation is imported only when it is invoked, to keep
+ * startup fast.
+ */
 export interface Subcommand {
-  /** The name and what stands behind it, as commander reads it. */
+  /** The name and positional arguments, in commander's syntax. */
   readonly usage: string;
   readonly summary: string;
-  /** Flags as commander reads them, each with its description. One whose value ends in `...` may be repeated. */
+  /** The flags in commander's syntax, each with its help text. A flag whose value ends in `...` may be repeated. */
   readonly options: readonly (readonly [flags: string, description: string])[];
-  /** What completion offers behind it. Default: nothing. */
+  /** The kind of object whose names shell completion offers as arguments. By default it offers none. */
   readonly names?: 'workflow' | 'queue' | 'pool';
   readonly load: () => Promise<Perform>;
 }

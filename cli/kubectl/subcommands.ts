@@ -1,3 +1,5 @@
+// The table of all `kubectl arpeggio` subcommands, with their usage, help text and flags. Each implementation is
+// imported lazily.
 import { fleetCommands } from './fleet/fleet-commands.ts';
 import { initFlags } from './init/init-flags.ts';
 import { noCache, output, parameter, staying } from './shared-flags.ts';

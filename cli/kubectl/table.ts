@@ -1,3 +1,4 @@
+// Formats rows as an aligned text table in the style of `kubectl get`, for the subcommands of `kubectl arpeggio`.
 import { plainLine } from '#core/base/plain-text.ts';
 import type { Terminal } from '../show/terminal.ts';
 
@@ -10,7 +11,7 @@ export interface Column<T> {
 
 const gap = '   ';
 
-/** The lines of a table, whatever their length. An unknown value is empty, never 0. */
+/** Returns the lines of a table without truncating them. An unknown value is shown as an empty cell, never as 0. */
 export function tableLines<T>(rows: readonly T[], columns: readonly Column<T>[], isWide: boolean): readonly string[] {
   const shown = columns.filter((column) => isWide || column.isWide !== true);
   const cells = [
@@ -26,7 +27,7 @@ export function tableLines<T>(rows: readonly T[], columns: readonly Column<T>[],
   );
 }
 
-/** Prints rows as kubectl does. Lines are cut to the width of a terminal, and whole in a pipe or with `-o wide`. */
+/** Prints a table. Lines are truncated to the width of the terminal, except in a pipe or with `-o wide`. */
 export function printTable<T>(
   rows: readonly T[],
   columns: readonly Column<T>[],

@@ -1,14 +1,16 @@
+// Appends the user's cluster flags (`--context`, `--kubeconfig`, `--as` and so on) to the kubectl and helm commands
+// that `kubectl arpeggio` suggests, so that they target the same cluster. Tokens and passwords are left out.
 import { shellWord } from '#core/why/commands.ts';
 import type { Why } from '#core/why/why.ts';
 import type { Call } from './call.ts';
 import { kubectlFlagsIn } from './cluster-options.ts';
 
-/** The cluster that a call went to. */
+/** The flags and context that identify the cluster of an invocation. */
 export interface Destination extends Pick<Call, 'options'> {
   readonly cluster?: Pick<Call['cluster'], 'context'>;
 }
 
-/** Each command names its own namespace, and a token is never printed. */
+/** Flags that are not appended: each suggested command has its own namespace, and a token must never be printed. */
 const leftOut: ReadonlySet<string> = new Set(['namespace', 'token']);
 
 const ofHelm: Readonly<Record<string, string | undefined>> = {
@@ -23,8 +25,8 @@ const ofHelm: Readonly<Record<string, string | undefined>> = {
 };
 
 /**
- * Makes the suggested commands go where the call went, also when they are pasted into a terminal with another current
- * context. The options stand last, because kubectl refuses them before the name of a plugin.
+ * Makes the suggested commands of an explanation target the cluster of this invocation, even if they are pasted into a
+ * terminal with another current context. The flags go last, because kubectl rejects them before the name of a plugin.
  */
 export function inTypedContext<T extends Why>(call: Destination, why: T): T {
   const { command, others } = why;
@@ -43,7 +45,7 @@ function optionsOf({ options, cluster }: Destination, isHelm: boolean): readonly
     if (flag === undefined || leftOut.has(name)) return [];
     if (given === true) return [`--${flag}`];
     const values = [given].flat().filter((value): value is string => typeof value === 'string' && value !== '');
-    // The address of a server may have a password in it.
+    // Strips credentials, because the server URL may contain a password.
     return values.map((value) => `--${flag}=${shellWord(name === 'server' ? value.replace(/[^/]*@/, '') : value)}`);
   });
 }

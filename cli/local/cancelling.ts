@@ -1,3 +1,4 @@
+// Handles Ctrl-C, SIGTERM and `--timeout` for `arpeggio run`.
 import { durationText } from '#core/base/duration-text.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
@@ -5,7 +6,10 @@ import type { RunDisplay } from '../show/run-display.ts';
 import type { Terminal } from '../show/terminal.ts';
 import type { LocalRun } from './local-run.ts';
 
-/** npm and shells pass one Ctrl-C on more than once; what follows so soon is the same one. */
+/**
+ * Signals within this time of the first count as the same one, because npm and shells forward a single Ctrl-C more than
+ * once.
+ */
 const sameMs = 1_000;
 
 export interface CancellingOptions {
@@ -16,7 +20,7 @@ export interface CancellingOptions {
   readonly onCancel?: () => void;
 }
 
-/** Cancels a run by signal or when its time is over, and leaves at once when asked a second time. */
+/** Cancels a run on a signal or a timeout. A further signal exits the process immediately. */
 export class Cancelling {
   readonly #options: CancellingOptions;
   readonly #stop: () => void;
@@ -37,7 +41,7 @@ export class Cancelling {
     };
   }
 
-  /** Why it was cancelled, as an exit code; undefined while it was not. */
+  /** The exit code that says why the run was cancelled, or undefined if it was not. */
   get by(): ExitCode | undefined {
     return this.#by;
   }

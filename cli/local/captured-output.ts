@@ -1,8 +1,11 @@
+// Intercepts the stdout and stderr of this process, so that a local run can separate the `console.log` output of tasks
+// from its own output.
+
 export type OutputStream = 'stdout' | 'stderr';
 
 /**
- * Takes what is written to stdout and stderr from here on, line by line, so that a task's `console.log` can be told from
- * the program's own output. Returns how to stop.
+ * Redirects everything written to stdout and stderr to `onLine`, line by line. Returns a function that restores the
+ * streams.
  */
 export function captureOutput(hear: (stream: OutputStream, line: string) => void): () => void {
   const restore = (['stdout', 'stderr'] as const).map((stream) => {
@@ -25,7 +28,7 @@ export function captureOutput(hear: (stream: OutputStream, line: string) => void
   };
 }
 
-/** Cuts text into whole lines. */
+/** Splits chunks of text into complete lines. */
 class LineBuffer {
   readonly #hear: (line: string) => void;
   #rest = '';

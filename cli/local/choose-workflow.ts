@@ -1,3 +1,5 @@
+// Selects what to run from a validated manifest file (a Workflow, a WorkflowTemplate or a CronWorkflow), and resolves
+// it to a Workflow spec. Used by local runs and by `kubectl arpeggio submit`.
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
@@ -13,19 +15,22 @@ import { refuseValues, withValues, type GivenValues } from './given-values.ts';
 export interface Choice {
   readonly file: string;
   readonly name: string | undefined;
-  /** How a user says which: what stands before the name. */
+  /** The text that precedes a name when the user selects one, such as `--name `. Used in error messages. */
   readonly option: string;
   readonly parameters?: GivenValues | undefined;
-  /** Present where a CronWorkflow may be chosen. */
+  /** Which scheduled time to run. Set only by callers that can run a CronWorkflow. */
   readonly firing?: WhichFiring;
 }
 
 export interface ChosenWorkflow extends CheckedWorkflow {
-  /** Present for a run of a CronWorkflow. */
+  /** The scheduled time, if the run comes from a CronWorkflow. */
   readonly firing?: Firing;
 }
 
-/** The Workflow that is meant, the template with its values, or one run of a CronWorkflow. Throws `Unusable`. */
+/**
+ * Returns the selected Workflow, the selected template with its parameters applied, or one run of the selected
+ * CronWorkflow. Throws `Unusable`.
+ */
 export function chooseWorkflow(checked: Checked, choice: Choice): ChosenWorkflow {
   const { parameters = [], firing } = choice;
   const manifest = chooseManifest(checked, choice);
@@ -65,7 +70,7 @@ function templateRun(checked: Checked, { file, parameters = [] }: Choice, manife
   return { manifest, spec: withValues(sourceOf(template), callOf(manifest), parameters).resolved, template };
 }
 
-/** The object that is meant. Throws `Unusable`, naming those there are. */
+/** Returns the selected manifest. Throws `Unusable`, listing the candidates, if none or several match. */
 export function chooseManifest(checked: Checked, choice: Choice): Manifest {
   const { file, name, option } = choice;
   const kinds = runnableKinds(checked, choice);
@@ -80,7 +85,10 @@ export function chooseManifest(checked: Checked, choice: Choice): Manifest {
   );
 }
 
-/** A Workflow comes before a template, and that before a CronWorkflow. With a time, only a CronWorkflow can be meant. */
+/**
+ * Returns the candidates by kind, in order of precedence: Workflows, templates, CronWorkflows. If the user gave a time,
+ * only CronWorkflows qualify.
+ */
 function runnableKinds(checked: Checked, { firing }: Choice): readonly (readonly Manifest[])[] {
   const schedules = firing === undefined ? [] : checked.schedules.map(({ manifest }) => manifest);
   if (firing?.at !== undefined) return [schedules];

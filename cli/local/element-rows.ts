@@ -1,3 +1,5 @@
+// Computes the state and progress of every element of a local run, keyed by its path in the spec. The terminal display
+// and the test APIs read them.
 import type { Plan, PlanStep } from '#core/canvas/plan.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { isOver, type ElementState } from '#core/workflow/evaluate/element-state.ts';
@@ -5,19 +7,22 @@ import { begunMapsOf } from '#core/workflow/state/begun-map.ts';
 import { forEachSlotOf } from '#core/workflow/state/layout.ts';
 import { stateOfAll } from '#core/workflow/status/step-rows.ts';
 
-/** How one element stands. Within a map it is all of its members at once, and how many have ended. */
+/**
+ * The state of one element. For an element within a map, this is the combined state of all members, and `progress` says
+ * how many have ended.
+ */
 export interface ElementRow {
   readonly state: ElementState;
   readonly progress?: string;
 }
 
-/** Every element of a plan by its path, handlers included. */
+/** Returns a row for every element of a plan, including handlers, keyed by path. */
 export function elementRows(plan: Plan, view: RunView): ReadonlyMap<string, ElementRow> {
   const rows = new Map<string, ElementRow>();
   for (const step of plan.steps) {
     const row = step.map === -1 ? { state: stateAt(view, step.index) } : membersRow(plan, view, step);
     rows.set(step.path, row);
-    // A bare task is run for each item of its map, whether it is written with `task` or with `each`.
+    // A map over a single task can be written with `task` or with `each`, so its row is stored under both paths.
     if (step.map !== -1 && step.path.endsWith('.map')) rows.set(`${step.path}.each`, row);
   }
   return rows;

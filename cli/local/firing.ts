@@ -1,3 +1,5 @@
+// Resolves the day or time that a user gives with `--at` to the scheduled time of one CronWorkflow run, in the time
+// zone of the schedule, so that the run can be executed locally.
 import { isoOf, msOf } from '#core/base/iso-date.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { RunTimes } from '#core/schedules/run-times.ts';
@@ -5,12 +7,12 @@ import { zonedText } from '#core/schedules/time-text.ts';
 import { timeBefore, type Timetable } from '#core/schedules/timetable.ts';
 import { Unusable } from '../exit-code.ts';
 
-/** Which run of a CronWorkflow is meant. */
+/** Selects one run of a CronWorkflow. */
 export interface WhichFiring {
-  /** A day or a time, as the user wrote it. Undefined means the latest time of the schedule. */
+  /** A day or a time, as the user wrote it. Undefined selects the most recent scheduled time. */
   readonly at: string | undefined;
   readonly nowMs: number;
-  /** How a user says the time: `--at`. */
+  /** The name of the option that sets the time, such as `--at`. Used in error messages. */
   readonly option: string;
 }
 
@@ -22,7 +24,7 @@ export interface Firing extends RunTimes {
 const dayMs = 86_400_000;
 const shape = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(?::(\d\d)(?:\.\d+)?)? ?(Z|[+-]\d\d(?::?\d\d)?)?)?$/;
 
-/** The values of `$schedule` for one run, as a backfill gives them. Throws `Unusable`. */
+/** Returns the values of `$schedule` for one run, the same as a backfill would use. Throws `Unusable`. */
 export function firingOf(timetable: Timetable, { at, nowMs, option }: WhichFiring): Firing {
   const ms =
     at === undefined ? timeBefore(timetable, Math.floor(nowMs / 1_000) * 1_000 + 1_000) : timeOf(at, timetable);
@@ -36,7 +38,7 @@ export function firingOf(timetable: Timetable, { at, nowMs, option }: WhichFirin
   };
 }
 
-/** The moment, or what is wrong with the text. */
+/** Parses a day or a time to epoch milliseconds. Returns the end of an error message if it is invalid. */
 function timeOf(text: string, timetable: Timetable): number | string {
   const [, day = '', minute, second = '00', offset] = shape.exec(text.trim().toUpperCase()) ?? [];
   const shown = `${day}T${minute ?? '00:00'}:${second}`;
@@ -48,7 +50,7 @@ function timeOf(text: string, timetable: Timetable): number | string {
 }
 
 function firstTimeOn(midnightMs: number, { after, zone }: Timetable): number | string {
-  // Where the clocks change at midnight, the day begins at one of the two offsets.
+  // If daylight saving time starts or ends at midnight, the day may begin at either of two UTC offsets.
   const startMs = Math.min(
     ...offsetsAround(midnightMs, zone)
       .map((offsetMs) => midnightMs - offsetMs)
@@ -60,7 +62,7 @@ function firstTimeOn(midnightMs: number, { after, zone }: Timetable): number | s
   return `, and the schedule has no time on that day; its next one is ${zonedText(ms, zone)}`;
 }
 
-/** A time without an offset is what the clocks of the schedule's zone show. */
+/** Interprets a time without an offset as wall-clock time in the zone of the schedule. */
 function inZone(shownMs: number, { zone }: Timetable): number | string {
   const moments = offsetsAround(shownMs, zone)
     .map((offsetMs) => shownMs - offsetMs)
@@ -75,7 +77,7 @@ function offsetsAround(ms: number, zone: Timetable['zone']): readonly number[] {
   return [...new Set([zone.offsetMsAt(ms - dayMs), zone.offsetMsAt(ms + dayMs)])];
 }
 
-/** Tells the user for which time the run is. */
+/** Returns the message that tells the user which scheduled time the run is for. */
 export function firingText(name: string, { time, previousTime, isOnSchedule }: Firing): string {
   const unusual = isOnSchedule ? '' : ', which is not one of its times';
   return `${name}: runs for ${time}${unusual}; previousTime is ${previousTime}`;

@@ -1,3 +1,5 @@
+// Applies the user's parameter values (`-p NAME=VALUE`) to a WorkflowTemplate and validates them, for local runs and
+// `kubectl arpeggio submit`.
 import { plainLine } from '#core/base/plain-text.ts';
 import { summariseProblems, type SpecProblem } from '#core/resources/spec-problem.ts';
 import { textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
@@ -11,18 +13,18 @@ import {
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { Unusable } from '../exit-code.ts';
 
-/** Values for parameters: each `-p NAME=VALUE` of a command line, or an object. */
+/** Parameter values, as the `NAME=VALUE` texts of `-p` options or as an object. */
 export type GivenValues = readonly string[] | Readonly<Record<string, unknown>>;
 
 export interface FilledCall {
-  /** With the given values, which win over those that it had. */
+  /** The template call with the user's values, which override the values it already had. */
   readonly call: TemplateCall;
   readonly resolved: WorkflowSpec;
 }
 
 const shownCharacters = 60;
 
-/** Gives values to a template. Throws `Unusable`, which names each wrong value. */
+/** Resolves a template with the user's parameter values. Throws `Unusable`, naming each invalid value. */
 export function withValues(template: TemplateSource, before: TemplateCall, given: GivenValues): FilledCall {
   const { name } = template.metadata;
   const parsed = parseTemplate(template.spec);
@@ -36,7 +38,7 @@ export function withValues(template: TemplateSource, before: TemplateCall, given
   throw new Unusable(plainLine(`WorkflowTemplate ${name}: ${problems.join('. ')}`));
 }
 
-/** Throws `Unusable` if there are values for something that has no parameters. */
+/** Throws `Unusable` if the user gave parameter values for an object that uses no template. */
 export function refuseValues(given: GivenValues, what: string): void {
   if (Object.keys(given).length > 0) throw new Unusable(`${what} names no template, so it takes no parameters`);
 }
@@ -63,7 +65,7 @@ function problemText({ path, message }: SpecProblem, values: Readonly<Record<str
   return `parameter ${name}${value} ${message}`;
 }
 
-/** One line about a parameter: `  rows (integer, default 240): How many rows to load.` */
+/** Describes a parameter in one line: `  rows (integer, default 240): How many rows to load.` */
 export function parameterText({ name, type, default: standard, enum: choices, description }: Parameter): string {
   const facts = [
     choices === undefined ? type : choices.map(textOfValue).join(' | '),

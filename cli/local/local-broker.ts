@@ -1,7 +1,10 @@
 import type { Publication } from '#io/brokers/broker.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 
-/** The broker of this process. Both languages may share a queue, so messages for Python wait in lists of their own. */
+/**
+ * The in-memory broker of a local run. TypeScript and Python tasks may share a queue, so messages for Python go to a
+ * second broker, from which the Python worker consumes.
+ */
 export class LocalBroker extends MemoryBroker {
   readonly python = new MemoryBroker();
   readonly #isForPython: (text: string) => boolean;
@@ -11,7 +14,7 @@ export class LocalBroker extends MemoryBroker {
     this.#isForPython = isForPython;
   }
 
-  /** How many messages wait in each queue, for either language. */
+  /** Returns the number of waiting messages in each queue, for both languages together. */
   depths(queues: readonly string[]): ReadonlyMap<string, number> {
     return new Map(queues.map((queue) => [queue, this.count(queue) + this.python.count(queue)]));
   }

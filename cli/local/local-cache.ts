@@ -1,10 +1,12 @@
+// The cache of task results for local runs. It is held in memory, and `--cache-file` persists it between runs as a file
+// of JSON lines.
 import { isUtf8 } from 'node:buffer';
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { errorText } from '#core/base/error-text.ts';
 import type { CacheEntry } from '#core/cache/cache-entry.ts';
 import { Unusable } from '../exit-code.ts';
 
-/** What runs without a cluster leave for later ones. */
+/** The cached results that a local run leaves for later runs. */
 export interface LocalCache {
   readonly entries: Map<string, CacheEntry>;
   /** Large values, by their paths. */
@@ -15,11 +17,11 @@ export function emptyCache(): LocalCache {
   return { entries: new Map(), values: new Map() };
 }
 
-/** Works with the cache in a file, and writes that afterwards. Without a file, the cache ends with the work. */
+/** Loads the cache from a file, runs `work`, and saves the cache. Without a file, the cache is discarded afterwards. */
 export async function withCacheFile<T>(file: string | undefined, work: (cache: LocalCache) => Promise<T>): Promise<T> {
   if (file === undefined) return work(emptyCache());
   const cache = await readCacheFile(file);
-  // A file that cannot be written is refused before any task runs.
+  // Writes the empty cache now, so that an unwritable file is rejected before any task runs.
   if (cache.entries.size === 0) await writeCacheFile(file, cache);
   const outcome = await work(cache);
   await writeCacheFile(file, cache);
@@ -28,11 +30,16 @@ export async function withCacheFile<T>(file: string | undefined, work: (cache: L
 
 const firstLine = '{"arpeggioCache":1}';
 
-/** One line of the file: an entry with its large values. A file of one JSON text could exceed the longest string. */
+/**
+ * One line of the file: an entry with its large values. A single JSON document could exceed the maximum string length.
+ */
 type Line = readonly [entry: CacheEntry, values: readonly Value[]];
 type Value = readonly [path: string, text: string, encoding?: 'base64'];
 
-/** A file that does not exist is an empty cache. Throws `Unusable`, so that no other file is overwritten later. */
+/**
+ * Reads a cache file. A missing file is an empty cache. Throws `Unusable` for any other content, so that an unrelated
+ * file is not overwritten later.
+ */
 async function readCacheFile(file: string): Promise<LocalCache> {
   const cache = emptyCache();
   try {
@@ -50,7 +57,7 @@ async function readCacheFile(file: string): Promise<LocalCache> {
   return cache;
 }
 
-/** Replaces the file at once, without the entries that have expired. Throws `Unusable`. */
+/** Replaces the file atomically, leaving out expired entries. Throws `Unusable`. */
 async function writeCacheFile(file: string, { entries, values }: LocalCache): Promise<void> {
   const nowMs = Date.now();
   const byFolder = Map.groupBy(values, ([path]) => path.split('/')[0]);
@@ -58,7 +65,7 @@ async function writeCacheFile(file: string, { entries, values }: LocalCache): Pr
     yield `${firstLine}\n`;
     for (const entry of [...entries.values()].filter(({ expiresAtMs }) => nowMs < expiresAtMs)) {
       const own = (byFolder.get(entry.folder) ?? []).map(valueInFile);
-      // The items of a batch share its value, which is written with the first of them.
+      // The items of a batch share one large value, which is written with the first of them.
       byFolder.delete(entry.folder);
       yield `${JSON.stringify([entry, own] satisfies Line)}\n`;
     }

@@ -4,11 +4,14 @@ import type { StatusCost } from '#core/resources/cost.ts';
 import type { CallRunner } from '#worker/runtime/call-runner.ts';
 import type { TaskModules } from './task-modules.ts';
 
-/** Counts the seconds of slots in which the tasks of a run in this process ran. Here are no pods, so nothing is idle. */
+/**
+ * Measures the cost of a local run: the time for which its tasks occupied worker slots. A local run has no pods, so it
+ * has no idle cost.
+ */
 export class LocalCost {
   readonly #charges = new Charges();
 
-  /** The modules with runners whose calls count. */
+  /** Wraps the task runners of `modules`, so that the duration of each call is charged. */
   counting(modules: TaskModules): TaskModules {
     return { ...modules, threads: this.#timed(modules.threads), inline: this.#timed(modules.inline) };
   }
@@ -17,7 +20,7 @@ export class LocalCost {
     this.#charges.ofAttempt(taskId, task).slotMs += slotMs;
   }
 
-  /** As `status.cost` of a run that has ended. */
+  /** Returns the cost of an ended run, in the format of `status.cost`. */
   shownFor(run48: string): StatusCost {
     return { ...showRunCost(withCharges(undefined, this.#charges.runs.get(run48) ?? new Map())), settled: true };
   }

@@ -1,3 +1,5 @@
+// Creates the operator's workflow engine with in-memory stores and broker, so that `arpeggio run` and the test APIs can
+// run Workflows in one process, without Redis or a cluster.
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
@@ -15,17 +17,20 @@ import { emptyCache, type LocalCache } from './local-cache.ts';
 export interface LocalEngineOptions {
   readonly clock: Clock;
   readonly log: RunLog;
-  /** Tasks that the worker of this process runs at once. */
+  /** The number of tasks that the local worker runs concurrently. */
   readonly slots: number;
-  /** Between two looks at what no hint told. Default: the engine's own. */
+  /**
+   * The interval at which the engine polls for changes that no notification reported. Defaults to the engine's own
+   * interval.
+   */
   readonly sweepEveryMs?: number;
-  /** Default: an empty one. */
+  /** The cache of task results. Defaults to an empty one. */
   readonly cache?: LocalCache | undefined;
-  /** Whether a task of Python is to get this message. Default: none is. */
+  /** Whether a message is for a Python task. By default none is. */
   readonly isForPython?: (text: string) => boolean;
 }
 
-/** What a run stands on, all of it in this process: the operator's own engine over broker, results and runs in memory. */
+/** The engine of a local run, with the in-memory broker and stores that it uses. */
 export interface LocalEngine {
   readonly engine: RunEngine;
   readonly broker: LocalBroker;

@@ -9,7 +9,10 @@ import { shownState } from '#core/workflow/status/step-rows.ts';
 import { isUnavailable } from '#core/workflow/values/value-failure.ts';
 import { failureRows, type FailureRow } from '../show/failure-rows.ts';
 
-/** All that failed in a run of this process, as `kubectl arpeggio failures` lists it. Nothing is cut here. */
+/**
+ * Lists every failed step and map item of a local run, in the format of `kubectl arpeggio failures`. The list is never
+ * truncated.
+ */
 export function localFailures(view: RunView): readonly FailureRow[] {
   const { plan, state, evaluation } = view;
   const rows: FailureRow[][] = [];

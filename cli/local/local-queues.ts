@@ -1,15 +1,19 @@
+// Routes the tasks of a local run to queues, by the same rules as in a cluster.
 import { defined } from '#core/base/defined.ts';
 import { defaultConnectionName } from '#core/resources/task-queue.ts';
 import { buildRouteTable, resolveQueue, type RoutedQueue } from '#core/routing/route-table.ts';
 import type { Route, Router } from '#operator/runs/ports/route.ts';
 
-/** The queue of tasks that name none and that no route takes. */
+/** The queue for tasks that name no queue and match no route. */
 export const lastResort = 'default';
 
-/** The queues of a run in one process: those of its file, and every other that is named exists as well. */
+/**
+ * The queues of a local run: the TaskQueues in its file, plus an implicit queue for every other name that the spec
+ * uses.
+ */
 export class LocalQueues {
   readonly router: Router;
-  /** Names on the wire. */
+  /** The names of the queues in the broker (`queueName`). */
   readonly names: readonly string[];
 
   constructor(
@@ -39,7 +43,8 @@ function routeTo({ queueName, connection, valuesAbove }: RoutedQueue, isForPytho
   return {
     queue: queueName,
     carriesErrbacks: isForPython,
-    // A step that has replaced itself has no message for a while. Python's worker notes each end, so none is missed.
+    // Python tasks are not watched for missing messages, because a step that has replaced itself has no message for a
+    // while. The Python worker reports the end of every task, so none is missed.
     isWatched: !isForPython,
     isAsked: false,
     broker: connection,

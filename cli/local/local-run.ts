@@ -1,3 +1,5 @@
+// Starts one Workflow on the in-process engine, and exposes its status, result and failures to `arpeggio run` and the
+// test APIs.
 import { randomUUID } from 'node:crypto';
 import { nthIn } from '#core/workflow/state/begun-map.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
@@ -26,9 +28,9 @@ export interface LocalRunOptions {
   readonly queues: LocalQueues;
   readonly workflow: CheckedWorkflow;
   readonly nowMs: () => number;
-  /** Default: a new one. */
+  /** The uid of the Workflow. Defaults to a random one. */
   readonly uid?: string;
-  /** Told when there may be something new to show. */
+  /** Called when the state of the run may have changed. */
   readonly onChange: () => void;
 }
 
@@ -60,12 +62,12 @@ export class LocalRun {
     return new LocalRun(options, driver);
   }
 
-  /** Nothing more will happen. */
+  /** Whether the run has concluded or stopped, and will not change any more. */
   get hasEnded(): boolean {
     return !this.#driver.isGoingOn && (this.#driver.isConcluded || this.#driver.stopped !== undefined);
   }
 
-  /** Steps, those of members of maps included. */
+  /** The number of steps, including those of map members. */
   get width(): number {
     return this.#driver.run.view.evaluation.states.length;
   }
@@ -74,12 +76,12 @@ export class LocalRun {
     return this.#driver.run.settings;
   }
 
-  /** Changes what may change while it runs. */
+  /** Changes the settings that may change while the run is in progress. */
   configure(changed: Partial<Pick<RunSettings, 'cancel' | 'suspended' | 'retryFailed' | 'retryItems'>>): void {
     this.#driver.configure({ ...this.settings, ...changed });
   }
 
-  /** As `kubectl get workflow -o yaml` would show it, less what only a cluster has. */
+  /** Returns the status as `kubectl get workflow -o yaml` would show it, without the fields that only a cluster has. */
   status(): WorkflowStatus {
     this.#previous = statusOf(reportOf(this.#driver), {
       generation: 1,
@@ -91,7 +93,7 @@ export class LocalRun {
     return this.#previous;
   }
 
-  /** How each element of the canvas stands, by its path. */
+  /** Returns the state of each element of the canvas, keyed by its path. */
   elementRows(): ReadonlyMap<string, ElementRow> {
     const { plan, view } = this.#driver.run;
     return elementRows(plan, view);
@@ -101,19 +103,21 @@ export class LocalRun {
     return localFailures(this.#driver.run.view);
   }
 
-  /** The text of the final result, at any size; undefined unless the run succeeded. */
+  /** Returns the JSON of the final result, however large. Returns undefined unless the run succeeded. */
   async resultText(): Promise<JsonText | undefined> {
     const stored = await this.#stored(rootIdOf(this.#driver.run.identity));
     if (stored?.status !== 'SUCCESS' || !this.#driver.isConcluded) return undefined;
     return wholeResult(stored, this.#driver.run.key.uid, this.#options.local);
   }
 
-  /** Where a failed task threw, as its worker noted it. */
+  /** Returns the traceback that the worker stored for a failed task. */
   async tracebackOf(taskId: string): Promise<string | undefined> {
     return (await this.#stored(taskId))?.traceback ?? undefined;
   }
 
-  /** Where the element stands in spec whose task has this id, and its position in the innermost map around it. */
+  /**
+   * Returns the spec path of the element that has this task id, and the task's index in the innermost enclosing map.
+   */
   placeOf(taskId: string): { readonly path: string; readonly item: number | undefined } {
     const { plan, state } = this.#driver.run.view;
     const { step: index = -1, member = 0 } = decodeTaskId(taskId) ?? {};

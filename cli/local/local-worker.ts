@@ -1,3 +1,4 @@
+// Creates the worker that runs the TypeScript tasks of a local run.
 import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
 import type { CallRunner, TaskInfos } from '#worker/runtime/call-runner.ts';
 import { TaskWorker } from '#worker/runtime/worker.ts';
@@ -12,23 +13,23 @@ export interface LocalWorkerOptions {
   readonly threads: CallRunner;
   readonly inline: CallRunner;
   readonly tasks: TaskInfos;
-  /** Tasks at once. */
+  /** Maximum number of tasks that run concurrently. */
   readonly concurrency: number;
   readonly clock: WorkerClock;
   readonly newId: () => string;
   readonly log: WorkerLog;
 }
 
-/** Its nodename, which readers of results see. */
+/** The worker's Celery node name, which readers of results see. */
 const hostname = 'local@arpeggio';
 
-/** The worker of the worker image, on the queues of this process. */
+/** Returns the `TaskWorker` of the worker image, connected to the in-memory broker and stores. */
 export function openLocalWorker(options: LocalWorkerOptions): TaskWorker {
   const { local, queues, concurrency, threads, inline, tasks, clock, newId, log } = options;
   const { broker, results, values, joins, chords } = local;
   const consumer = new MemoryConsumer({ broker, results, queues: queues.names, podUid: 'local' });
-  // The operator polls its broker for this. Without it, tasks that wait here for a rate limit or an eta would keep the
-  // engine from sending others.
+  // Reports queue depths to the engine, which in a cluster the operator gets by polling the broker. Without them, tasks
+  // that wait in this worker for a rate limit or an eta would keep the engine from sending others.
   const tellWaiting = (): void => local.engine.noteWaiting(broker.depths(queues.names));
   const lease = { took: tellWaiting, released: () => undefined };
   const ports = {

@@ -1,3 +1,5 @@
+// Manages the engine and the workers of `arpeggio run`: one worker for TypeScript tasks and one for Python tasks, each
+// only if that language has tasks.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as after } from 'node:timers/promises';
 import { durationText } from '#core/base/duration-text.ts';
@@ -16,7 +18,10 @@ import { PythonTasks, type PythonTasksOptions } from './python/python-tasks.ts';
 import { ReplayRunner } from './replay-runner.ts';
 import type { TaskModules } from './task-modules.ts';
 
-/** After the Workflow, the command waits for the tasks that tasks have sent, if they are due within this time. */
+/**
+ * After the Workflow has ended, the command still waits for tasks that other tasks have sent, if they are due within
+ * this time.
+ */
 const sentWithinMs = 60_000;
 const lookMs = 5;
 const sayAfterMs = 1_000;
@@ -25,11 +30,11 @@ export interface LocalWorkersOptions extends Omit<PythonTasksOptions, 'choice' |
   readonly modules: TaskModules | undefined;
   readonly choice: PythonChoice | undefined;
   readonly cache: LocalCache;
-  /** Of the tasks that have succeeded on a cluster. */
+  /** The results to replay for tasks that already succeeded on a cluster (`--from`). */
   readonly results: OpenedRun['results'] | undefined;
 }
 
-/** The engine of `arpeggio run`, with a worker for each language that has tasks. */
+/** The engine of a local run, and its workers. */
 export class LocalWorkers {
   readonly local: LocalEngine;
   readonly python: PythonTasks | undefined;
@@ -57,7 +62,7 @@ export class LocalWorkers {
     return new LocalWorkers(options, await openLocalEngine({ clock, log, slots, cache, isForPython }));
   }
 
-  /** Imports the app, if there is one. Resolves to the names of all tasks. Throws `Unusable`. */
+  /** Imports the Celery app, if there is one, and resolves to the names of all tasks. Throws `Unusable`. */
   async readTasks(): Promise<ReadonlySet<string>> {
     const exported = new Set(this.#options.modules?.tasks.keys());
     const ofApp = (await this.python?.open()) ?? [];
@@ -73,8 +78,8 @@ export class LocalWorkers {
   }
 
   /**
-   * Waits for the end of the Workflow, and then for the tasks that Python's tasks have sent. Resolves to a sentence if
-   * Python has failed before that.
+   * Waits until the Workflow has ended, and then for the tasks that Python tasks have sent. Resolves to an error
+   * message if Python fails before that.
    */
   async outlast(ended: Promise<unknown>, say: (text: string) => void): Promise<string | undefined> {
     const { python } = this;
@@ -116,7 +121,7 @@ export class LocalWorkers {
   }
 }
 
-/** Undefined for a message that only Python can read. */
+/** Returns the task name of a message, or undefined if only Python can decode the message. */
 function taskIn(text: string): string | undefined {
   const message = decodeMessage(text);
   if (!message.ok) return undefined;

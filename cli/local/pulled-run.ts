@@ -1,21 +1,23 @@
+// Writes and parses the file that `kubectl arpeggio pull` saves: a Workflow from a cluster with the results of its
+// succeeded tasks. `arpeggio run --from` continues the run locally from that file.
 import { jsonIn } from '#core/base/json-fields.ts';
 import { parseJson, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { Unusable } from '../exit-code.ts';
 import { fieldsOf, type SourceFile } from '../manifest/manifest.ts';
 
-/** A result of a run on a cluster, as `kubectl arpeggio pull` brings it home. */
+/** The result of one task that ran on a cluster. */
 export interface PulledResult {
-  /** The number of the step, as task ids have it. */
+  /** The index of the step, as encoded in task ids. */
   readonly step: number;
-  /** Of a step within a map: its member, else 0. */
+  /** The member index for a step within a map, otherwise 0. */
   readonly member: number;
-  /** For readers of the file. */
+  /** The path of the step in the spec, which helps people who read the file. */
   readonly path: string;
   readonly task: string;
   readonly result: unknown;
 }
 
-/** A file from which `arpeggio run --from` goes on. */
+/** The contents of the file. */
 export interface PulledRun {
   readonly workflow: object;
   readonly results: readonly PulledResult[];
@@ -27,13 +29,13 @@ export function pulledText(run: PulledRun): string {
 }
 
 export interface OpenedRun {
-  /** The Workflow alone, as a file. */
+  /** Only the Workflow, as a manifest file. */
   readonly source: SourceFile;
-  /** The texts of the results, by step and member. */
+  /** The JSON of each result, keyed by `placeKey`. */
   readonly results: ReadonlyMap<string, JsonText>;
 }
 
-/** Throws `Unusable` for a file that `pull` did not write. */
+/** Parses a pulled run. Throws `Unusable` for a file that `pull` did not write. */
 export function openPulled({ name, text }: SourceFile): OpenedRun {
   const { workflow, results } = fieldsOf(jsonIn(text, parseJson));
   if (typeof workflow !== 'object' || workflow === null || !Array.isArray(results))
@@ -46,7 +48,10 @@ export function openPulled({ name, text }: SourceFile): OpenedRun {
   return { source, results: new Map(kept) };
 }
 
-/** `linkError` and `finally` are called at the end of each round, also if they have succeeded in the one before. */
+/**
+ * `linkError` and `finally` handlers run at the end of every round, even if they succeeded in the previous one, so
+ * their results are not replayed.
+ */
 function isOfEachRound(path: string): boolean {
   return /\.(?:linkError|finally)\b/.test(path);
 }
@@ -55,12 +60,15 @@ export function placeKey({ step, member }: Pick<PulledResult, 'step' | 'member'>
   return `${step}/${member}`;
 }
 
-/** The keys under which elements stand in elements. All others hold values of users. */
+/** The keys under which an element contains other elements. All other keys hold user values. */
 const elementKeys: ReadonlySet<string> = new Set(
   ['chain', 'group', 'chord', 'header', 'body', 'map', 'each', 'link', 'linkError', 'finally'], //
 );
 
-/** Nobody who looks for a fault waits for a countdown that has passed on the cluster. */
+/**
+ * Removes `countdown` and `eta` from all elements, so that a user who is debugging does not wait again for delays that
+ * have passed on the cluster.
+ */
 function withoutTimers(element: unknown): unknown {
   if (Array.isArray(element)) return element.map(withoutTimers);
   const entries = Object.entries(fieldsOf(element)).filter(([key]) => key !== 'countdown' && key !== 'eta');

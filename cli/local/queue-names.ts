@@ -3,7 +3,10 @@ import { fieldsOf } from '../manifest/manifest.ts';
 
 const naming: ReadonlySet<string> = new Set(['queue', 'escalateTo']);
 
-/** Every TaskQueue that a spec names, wherever. Arguments are not looked into. */
+/**
+ * Returns the name of every TaskQueue that a Workflow spec refers to, at any depth, so that a local run can create
+ * those queues. Task arguments are not searched.
+ */
 export function queueNamesIn(value: unknown): readonly string[] {
   if (Array.isArray(value)) return value.flatMap(queueNamesIn);
   return Object.entries(fieldsOf(value)).flatMap(([key, each]) => {

@@ -5,7 +5,10 @@ import type { CallRunner, CallSupport } from '#worker/runtime/call-runner.ts';
 import type { TaskCall } from '#worker/tasks/call.ts';
 import { placeKey } from './pulled-run.ts';
 
-/** Gives tasks that succeeded on a cluster their result of there, and runs the others. */
+/**
+ * A task runner for `arpeggio run --from`. For a task that already succeeded on a cluster, it returns the pulled result
+ * instead of running the task. All other tasks go to the wrapped runner.
+ */
 export class ReplayRunner implements CallRunner {
   readonly #runner: CallRunner;
   readonly #results: ReadonlyMap<string, JsonText>;

@@ -1,22 +1,24 @@
+// The clock of `arpeggio run`. It can be paused, so that no time limit or deadline expires while the user is at a
+// debugger prompt.
 import { systemClock, type SystemClock } from '#io/system-clock.ts';
 
 const longestGatherMs = 50;
-/** Below this many steps there is nothing to gain. */
+/** `soon` delays by one millisecond for every 200 steps of the run. Smaller runs gain nothing from a delay. */
 const widthPerMs = 200;
 
-/** The clock of `arpeggio run`. It can stand still, so that no time limit or deadline passes at a debugger's prompt. */
+/** The system clock, minus the time spent paused. */
 export class RunClock implements SystemClock {
   readonly #width: () => number;
   #behindMs = 0;
   #stoppedAtMs: number | undefined;
   #overdue: (() => void)[] = [];
 
-  /** `width`: how many steps the run has. */
+  /** `stepCount` returns the current number of steps in the run. */
   constructor(width: () => number) {
     this.#width = width;
   }
 
-  /** Whether it shows another time than the machine. */
+  /** Whether this clock is paused or lags behind the system clock. */
   get isBehind(): boolean {
     return this.#behindMs > 0 || this.#stoppedAtMs !== undefined;
   }
@@ -40,14 +42,17 @@ export class RunClock implements SystemClock {
     };
   };
 
-  /** A wide run costs more to look at than a small one: it is looked at less often, with more to see. */
+  /**
+   * Schedules a call, with a delay that grows with the run. A pass over a large run is expensive, so it gets fewer
+   * passes with more changes in each.
+   */
   readonly soon = (call: () => void): void => {
     const gatherMs = Math.min(longestGatherMs, this.#width() / widthPerMs);
     if (gatherMs < 1) systemClock.soon(call);
     else systemClock.after(gatherMs, call);
   };
 
-  /** Returns how to go on. */
+  /** Pauses the clock, and returns a function that resumes it. */
   stop(): () => void {
     const atMs = this.nowMs();
     this.#stoppedAtMs = atMs;

@@ -1,3 +1,5 @@
+// The `arpeggio run` command: runs a Workflow from a file without a cluster. It validates the file, loads the
+// TypeScript and Python tasks, starts an in-process engine and workers, shows progress, and reports the outcome.
 import { availableParallelism } from 'node:os';
 import { routedQueueOf } from '../check/routed-queue.ts';
 import { checkManifests, type Checked, type CheckedWorkflow } from '../check/check-manifests.ts';
@@ -43,14 +45,17 @@ import { withCacheFile, type LocalCache } from './local-cache.ts';
 const realServices =
   "arpeggio: the app's broker and result store are left alone. Its database and all other services are the real ones.";
 
-/** A Workflow of a file that can be run, and the TaskQueues beside it. */
+/** A validated Workflow from a file, with the TaskQueues of that file. */
 interface Prepared {
   readonly workflow: CheckedWorkflow;
   readonly queues: readonly Manifest[];
   readonly results: OpenedRun['results'] | undefined;
 }
 
-/** What the parts that are made before the run get to know of it later. */
+/**
+ * A mutable holder for the run and its display. The log and the clock are created before the run, and read both from
+ * here later.
+ */
 interface Stage {
   display: RunDisplay;
   run?: LocalRun;
@@ -67,7 +72,7 @@ interface Session {
   readonly stage: Stage;
 }
 
-/** `arpeggio run`. Throws `Unusable` when nothing could be begun. */
+/** Runs `arpeggio run`. Throws `Unusable` if the run could not be started. */
 export function performRun(command: RunCommand, terminal: Terminal): Promise<ExitCode> {
   return withCacheFile(command.cacheFile, (cache) => runWith(cache, command, terminal));
 }
@@ -135,7 +140,7 @@ async function follow(session: Session): Promise<ExitCode> {
   return reportEnd(run, { command, terminal, workflow, cost, cancelledBy: cancelling.by, lastWordsOf });
 }
 
-/** For a debugger's prompt. The run's clock stands still meanwhile. */
+/** Hands the terminal to a debugger prompt, and pauses the clock of the run until it is taken back. */
 async function yieldTerminal(
   { stage, clock, terminal }: Pick<Session, 'stage' | 'clock' | 'terminal'>,
   task: JobBegin | undefined,
@@ -203,7 +208,7 @@ function queuesOf({ queues, workflow: { spec } }: Prepared, isPython: (task: str
   return new LocalQueues(queues.map(routedQueueOf), queueNamesIn(spec), spec.defaultQueue, isPython);
 }
 
-/** For what an app writes while it is imported, and when it shuts down. */
+/** The display for what an app writes while it is imported or shuts down, when there is no run to show. */
 function displayOfImport({ isQuiet }: RunCommand, terminal: Terminal): RunDisplay {
   const quiet = quietDisplay(terminal);
   return isQuiet ? quiet : { ...quiet, log: (entry) => quiet.say(logLine(entry, terminal)) };

@@ -1,3 +1,5 @@
+// Prints the final report of `arpeggio run`: the result on stdout, and the outcome with failures and tracebacks on
+// stderr. Also chooses the exit code.
 import { plainLine, plainText } from '#core/base/plain-text.ts';
 import { strictJson } from '#core/base/python-json.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -18,18 +20,21 @@ export interface EndOptions {
   readonly terminal: Terminal;
   readonly workflow: CheckedWorkflow;
   readonly cost: LocalCost;
-  /** Why the run was cancelled from outside, if it was. */
+  /** The exit code for the signal or timeout that cancelled the run, if one did. */
   readonly cancelledBy: ExitCode | undefined;
-  /** Where a task of Python has failed. */
+  /** Returns the traceback of a failed Python task. */
   readonly lastWordsOf: (taskId: string) => string | undefined;
 }
 
-/** The engine's own message speaks of a cluster, and a first Workflow has no TaskQueue. */
+/**
+ * Advice for a result that is too large. The engine's own message assumes a cluster, and a beginner's file has no
+ * TaskQueue.
+ */
 const largeValuesHere = `Here largeValues needs no store. Add this to the file, with the name of the step's queue if it has one:
 ---
 { apiVersion: arpeggio.dev/v1alpha1, kind: TaskQueue, metadata: { name: ${lastResort} }, spec: { largeValues: { above: 256Ki } } }`;
 
-/** Writes what a run came to: the result to stdout, the rest to stderr. */
+/** Prints the outcome of an ended run, and returns the exit code. */
 export async function reportEnd(run: LocalRun, options: EndOptions): Promise<ExitCode> {
   const { command, terminal, workflow, cost, cancelledBy } = options;
   const status = run.status();
@@ -55,7 +60,9 @@ function outputText(output: Output, result: JsonText | undefined, status: Workfl
   return (output === 'text' ? bareText(JSON.parse(text)) : undefined) ?? text;
 }
 
-/** A string, or what Celery has text for: a date, bytes, a decimal. */
+/**
+ * Returns the value without quotes if it is a string, or a type that Celery encodes as one: a date, bytes or a decimal.
+ */
 function bareText(value: unknown): string | undefined {
   const text = isTyped(value) ? value.__value__ : value;
   return typeof text === 'string' ? text : undefined;
@@ -69,7 +76,8 @@ async function tellEnd(run: LocalRun, status: WorkflowStatus, tale: Tale): Promi
   const { terminal, name } = tale;
   const { failures = [], handlers = [] } = status;
   terminal.err(`${plainLine(name)}: ${verdictText(status, terminal)}\n`);
-  // The items of a map often fail alike, and their frames would push all else off the screen.
+  // Print each distinct traceback once for each step. Map items often fail the same way, and would push everything else
+  // off the screen.
   const told = new Set<string>();
   for (const failure of failures) {
     const who = failedElement(failure);
@@ -86,7 +94,7 @@ async function tellEnd(run: LocalRun, status: WorkflowStatus, tale: Tale): Promi
   }
 }
 
-/** Status has only the first failures. */
+/** Points to `-o failures` if the status lists only the first failures. */
 function moreFailuresText({ failed = 0, failures = [] }: WorkflowStatus): string {
   return failed > failures.length ? `${failed} tasks failed in all; -o failures lists each with its items\n` : '';
 }
@@ -96,7 +104,7 @@ function verdictText({ state = '', duration = '', conditions }: WorkflowStatus, 
   return `${terminal.style(colour, state)} in ${duration}: ${conditions?.[0]?.message ?? ''}`;
 }
 
-/** Where the task was, or the way out. Empty if neither is known. */
+/** Returns the traceback of a failure, or advice on how to fix it. Empty if there is neither. */
 async function detailsOf(run: LocalRun, failure: StepFailure, { lastWordsOf }: Tale): Promise<string> {
   const { taskId, type, message = '' } = failure;
   if (type === 'ResultTooLarge' && message.includes('set largeValues')) return largeValuesHere;
@@ -104,7 +112,10 @@ async function detailsOf(run: LocalRun, failure: StepFailure, { lastWordsOf }: T
   return lastWordsOf(taskId) ?? framesIn((await run.tracebackOf(taskId)) ?? '').join('\n');
 }
 
-/** The frames of a stack that are the user's; those of causes, which stand before it, follow under their names. */
+/**
+ * Returns the stack frames in the user's code. Causes precede the error in the traceback, but are listed after it,
+ * under `caused by`.
+ */
 function framesIn(traceback: string): readonly string[] {
   const [own = '', ...causes] = traceback.split(/\n\n[^\n]*the following exception:\n\n/).reverse();
   const told = causes.flatMap((cause) => [`  caused by ${cause.split('\n')[0] ?? ''}`, ...framesOf(cause)]);

@@ -1,10 +1,15 @@
+// The logger of the local worker in `arpeggio run`. It labels each entry with the task that wrote it, and that task's
+// path in the spec.
 import type { WorkerLog } from '#worker/runtime/worker-ports.ts';
 import { current } from '#worker/tasks/context.ts';
 import type { LogEntry } from '../show/log-line.ts';
 
 type Write = (fields: object, message: string) => void;
 
-/** A log whose lines say which task wrote them: the worker does for its threads, the context for what runs inline. */
+/**
+ * Creates the logger. For a task in a thread, the worker passes the task's name and id as fields. For an inline task
+ * they come from the task context.
+ */
 export function taskLog(
   hear: (entry: LogEntry) => void,
   pathOf: (taskId: string) => string | undefined,

@@ -1,3 +1,5 @@
+// Loads the user's TypeScript and JavaScript task modules (`--tasks`), to run them in `arpeggio run` or to list their
+// names for `arpeggio check`.
 import { existsSync } from 'node:fs';
 import { url as debuggerUrl } from 'node:inspector';
 import { delimiter, resolve } from 'node:path';
@@ -10,22 +12,22 @@ import { loadTasks } from '#worker/tasks/load-tasks.ts';
 import { captureOutput, type OutputStream } from './captured-output.ts';
 import { Unusable } from '../exit-code.ts';
 
-/** A user's task modules, loaded, and the threads in which they run. */
+/** The loaded tasks, and the runners that execute them in worker threads or inline. */
 export interface TaskModules {
   readonly tasks: TaskInfos;
   readonly threads: CallRunner;
   readonly inline: CallRunner;
 }
 
-/** Beside this file, in the sources and in the package. */
+/** The thread script is next to this file, both in the sources and in the built package. */
 const threadUrl = new URL(
   import.meta.url.endsWith('.ts') ? './local-task-thread.ts' : './local-task-thread.mjs',
   import.meta.url,
 );
 
 /**
- * Loads modules and folders of modules. `onLeft` is told of errors that nobody caught and that fail no task. Throws
- * `Unusable`, with what the module threw.
+ * Loads modules and folders of modules. `onLeft` is called for uncaught errors that fail no task. Throws `Unusable`
+ * with the module's error.
  */
 export async function openTaskModules(
   paths: readonly string[],
@@ -35,7 +37,7 @@ export async function openTaskModules(
   const release = captureOutput(writeAside());
   try {
     const threads = await openIsolatedRunner({ url: threadUrl, tasksPath, onLeft, logsOutput: true });
-    // Breakpoints hold in the main thread, whatever the debugger is.
+    // Under a debugger all tasks run inline, because breakpoints in the main thread work with every debugger.
     const isDebugged = debuggerUrl() !== undefined;
     const infos = threads.tasks.map((info) => (isDebugged ? { ...info, inline: true } : info));
     const hasInline = infos.some(({ inline }) => inline);
@@ -48,7 +50,7 @@ export async function openTaskModules(
   }
 }
 
-/** The names of all tasks that modules export. Throws `Unusable`. */
+/** Returns the names of all tasks that the modules export. Throws `Unusable`. */
 export async function readTaskNames(paths: readonly string[]): Promise<ReadonlySet<string>> {
   const release = captureOutput(writeAside());
   try {
@@ -60,7 +62,7 @@ export async function readTaskNames(paths: readonly string[]): Promise<ReadonlyS
   }
 }
 
-/** What a module writes while it is loaded: stdout is for results. */
+/** Sends what a module prints while it loads to stderr, because stdout is reserved for the result. */
 function writeAside(): (stream: OutputStream, line: string) => void {
   const write = process.stderr.write.bind(process.stderr);
   return (_stream, line) => void write(`${line}\n`);

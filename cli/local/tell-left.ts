@@ -1,7 +1,10 @@
 import type { LeftError } from '#worker/tasks/left-error.ts';
 import type { WorkerLog } from '#worker/runtime/worker-ports.ts';
 
-/** Tells of an error that nobody caught and no task fails by: what it says and where it was thrown. */
+/**
+ * Logs an uncaught error that fails no task, because it came from a task module or from a task that had already ended.
+ * The entry has the error's message and where it was thrown.
+ */
 export function tellLeft(log: WorkerLog, { request, exception, traceback }: LeftError): void {
   const [frame] = /^\s+at .*$/m.exec(traceback ?? '') ?? [];
   const words = (JSON.parse(exception.messageText) as unknown[]).map(String).join(', ');

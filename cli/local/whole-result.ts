@@ -6,13 +6,17 @@ import { textOfStored } from '#worker/tasks/tensors.ts';
 import { Unusable } from '../exit-code.ts';
 import type { LocalEngine } from './local-engine.ts';
 
-/** The text of a run's result with its large values and long lists, which the stored one only refers to. */
+/**
+ * Returns the complete result of a local run as JSON. The stored result has only references to large values and long
+ * lists, which this replaces with their contents.
+ */
 export async function wholeResult(
   { resultText, isReference }: StoredResult,
   uid: string,
   { values, joins }: Pick<LocalEngine, 'values' | 'joins'>,
 ): Promise<JsonText> {
-  // A task's own result has a field that says so. The lists that the engine makes have the sign of kept references.
+  // A task's result is flagged as a reference by `isReference`. In the lists that the engine builds, references are
+  // already marked.
   const kept = isReference ? keptResult(resultText, true) : resultText;
   try {
     return await resolvedText(kept, {

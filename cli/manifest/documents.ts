@@ -1,7 +1,8 @@
+// Splits a manifest file into its JSON and YAML documents, by the same rules as kubectl.
 import { readJsonObjects } from './json-objects.ts';
 import type { Note, ParsedYaml } from './parse-yaml.ts';
 
-/** A piece of a file that is read for itself. */
+/** A YAML document, which is parsed independently of the rest of its file. */
 export interface Document {
   readonly text: string;
   /** Its offset in the file. */
@@ -9,17 +10,19 @@ export interface Document {
 }
 
 export interface Documents {
-  /** What stands at the beginning as JSON, one object after the other. */
+  /** The consecutive JSON objects at the start of the file. */
   readonly json: readonly ParsedYaml[];
   readonly yaml: readonly Document[];
-  /** What parts them otherwise than kubectl takes it. */
+  /** Separators that kubectl would reject. */
   readonly problems: readonly Note[];
 }
 
-/** Lines end with LF here, for kubectl parts documents before it reads YAML. */
+/** Only LF counts as a line ending here, because kubectl splits documents before it parses YAML. */
 const separator = /(?:^|\n)---([^\n]*)/g;
 
-/** A file in pieces, as kubectl takes it apart: JSON as far as it goes, then YAML between lines of three dashes. */
+/**
+ * Reads JSON objects for as long as possible, and splits the rest into YAML documents at lines that start with `---`.
+ */
 export function documentsIn(text: string): Documents {
   const { objects: json, end } = text.trimStart().startsWith('{') ? readJsonObjects(text) : { objects: [], end: 0 };
   if (json.length === 0) return { json, ...yamlIn(text, 0) };

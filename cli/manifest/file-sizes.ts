@@ -1,15 +1,19 @@
+// Size limits for the files that the CLI reads, and the error message for a file that exceeds one.
 import { limits } from '#core/base/limits.ts';
 
 const mebibyte = 1024 * 1024;
 
-/** Over five times what a cluster takes as one object. Reading YAML needs up to a hundred times its size in memory. */
+/**
+ * More than five times the largest object that a cluster accepts. Parsing YAML takes up to a hundred times its size in
+ * memory.
+ */
 export const mostManifestBytes = 8 * mebibyte;
-/** Celery's JSON of a canvas is many times longer than the Workflow that it becomes. */
+/** Celery's JSON of a canvas is many times larger than the Workflow that it is converted to. */
 export const mostCanvasBytes = limits.storedCanvasBytes;
-/** A pulled run has the results of its tasks. Node has no longer strings. */
+/** A pulled run includes the results of its tasks. This is the maximum length of a string in Node. */
 export const mostPulledBytes = 511 * mebibyte;
 
-/** What is said after the name of a file that is refused. */
+/** The error message for a file that is too large. The caller prepends the file's name. */
 export function tooLargeText(mostBytes: number): string {
   const wayOut = 'check that it is the right file, split it, or let a task load large data';
   return `is larger than ${mostBytes / mebibyte} MiB, and a cluster takes no Workflow above ${limits.specBytes / 1024} KiB; ${wayOut}`;

@@ -1,3 +1,5 @@
+// A finding is an error or warning about a manifest, with its file, line and column. This file creates, sorts and
+// formats findings like a compiler's diagnostics.
 import { plainLine } from '#core/base/plain-text.ts';
 import type { Position } from './position.ts';
 import { positionIn } from './position.ts';
@@ -6,18 +8,18 @@ import { findNode, stepsOf, type YamlNode } from './yaml-node.ts';
 
 export type Severity = 'error' | 'warning';
 
-/** Something that is said about a place in a file. */
+/** An error or warning at a position in a file. */
 export interface Finding extends Position {
   readonly severity: Severity;
   readonly file: string;
-  /** Where in the object, such as `spec.chain[2].args`; absent for what is about the file. */
+  /** The field path, such as `spec.chain[2].args`. Absent if the finding is about the file. */
   readonly path?: string;
   readonly message: string;
 }
 
 const shownCharacters = 60;
 
-/** `train.yaml:12:7: error: spec.chain[2].args: must be a list; it is 5` — one line, as compilers write it. */
+/** Formats a finding on one line: `train.yaml:12:7: error: spec.chain[2].args: must be a list; it is 5`. */
 export function findingText({ file, line, column, severity, path, message }: Finding): string {
   return plainLine(`${file}:${line}:${column}: ${severity}: ${path === undefined ? '' : `${path}: `}${message}`);
 }
@@ -30,7 +32,7 @@ export function findingAt(
   return { severity, file: file.name, ...positionIn(file, offset), message };
 }
 
-/** The same about a field of an object, with the value that stands there when it is short. */
+/** Creates a finding about a field of an object. A scalar value is quoted in the message, truncated if it is long. */
 export function findingOf(
   { file, root }: Pick<Manifest, 'file' | 'root'>,
   path: string,
@@ -53,14 +55,17 @@ export function hasErrors(findings: readonly Finding[]): boolean {
   return findings.some(({ severity }) => severity === 'error');
 }
 
-/** The errors, and the warnings about their very places: a key that YAML reads as `true` explains the unknown field. */
+/**
+ * Returns the errors, and the warnings at the same positions. For example, the warning that YAML reads a key as `true`
+ * explains the error about an unknown field.
+ */
 export function errorsExplained(findings: readonly Finding[]): readonly Finding[] {
   const place = ({ file, line, column }: Finding): string => `${file}:${line}:${column}`;
   const wrong = new Set(findings.filter(({ severity }) => severity === 'error').map(place));
   return findings.filter((finding) => wrong.has(place(finding)));
 }
 
-/** By file as given, then from top to bottom; the same thing said twice is said once. */
+/** Sorts findings by file, in the order given, and then by position. Removes duplicates. */
 export function inOrder(findings: readonly Finding[]): readonly Finding[] {
   const files = [...new Set(findings.map(({ file }) => file))];
   const sorted = findings.toSorted(

@@ -1,3 +1,5 @@
+// A JSON parser for manifests that records the offset of every value, so that errors can point to a line and column. It
+// produces the same nodes as the YAML parser.
 import { deepest } from './yaml/parser.ts';
 import type { Note, ParsedYaml } from './parse-yaml.ts';
 import { readPlain } from './scalar.ts';
@@ -5,11 +7,11 @@ import type { MappingEntry, YamlNode } from './yaml-node.ts';
 
 export interface JsonObjects {
   readonly objects: readonly ParsedYaml[];
-  /** Where the last one ends; what follows is none. */
+  /** The offset after the last object. The text from there on is not JSON. */
   readonly end: number;
 }
 
-/** The JSON objects at the beginning of a text, one after the other with nothing between, as kubectl takes them. */
+/** Parses the consecutive JSON objects at the start of a text, without separators, as kubectl does. */
 export function readJsonObjects(text: string): JsonObjects {
   const objects: ParsedYaml[] = [];
   const reader = new JsonReader(text);
@@ -27,7 +29,7 @@ const stringText = /"(?:[^"\\\0-\x1F]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y;
 const numberText = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?/y;
 const wordText = /true|false|null/y;
 
-/** Thrown where the text is no JSON; YAML may still make something of it. */
+/** Thrown when the text is not JSON. It may still be valid YAML. */
 const noJson = new Error('no JSON');
 
 class JsonReader {
@@ -40,7 +42,7 @@ class JsonReader {
     this.#text = text;
   }
 
-  /** The next value; undefined where none stands. */
+  /** Parses the next value. Returns undefined if there is no valid one. */
   value(): ParsedYaml | undefined {
     this.#changes = [];
     try {
@@ -58,7 +60,7 @@ class JsonReader {
     return found;
   }
 
-  /** The character that stands next, behind blanks. */
+  /** Skips whitespace, and returns the next character without consuming it. */
   #next(): string {
     this.#take(blanks);
     return this.#text.charAt(this.at);
@@ -88,14 +90,14 @@ class JsonReader {
       const key = this.#string();
       if (this.#next() !== ':') throw noJson;
       this.at += 1;
-      // A second key of a name is told by the reader of YAML.
+      // Leave a duplicate key to the YAML parser, which reports it.
       if (entries.has(key)) throw noJson;
       entries.set(key, { keyStart, node: this.#node() });
     });
     return { kind: 'Mapping', start, size: 1 + entries.size, entries };
   }
 
-  /** Takes what stands within brackets. */
+  /** Parses the comma-separated items between a pair of brackets. */
   #within(close: string, takeItem: () => void): void {
     this.at += 1;
     this.#depth += 1;

@@ -1,12 +1,14 @@
+// Converts a YAML mapping key to a field name as kubectl does. YAML allows keys that are not strings, while JSON does
+// not.
 import { isRawNumber } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { YamlNode } from './yaml-node.ts';
 
-/** A fraction of up to six digits; kubectl writes others otherwise than they stand there. */
+/** A decimal number of up to six digits. kubectl would reformat a longer one. */
 const shortFraction = /^-?(?=[0-9.]{1,7}$)[0-9]+(\.[0-9]+)?$/;
 const longestInteger = 18;
 
-/** The name of a field whose key may be no text, as kubectl makes it: `true`, `5`, `1.5`. The error says what is wrong. */
+/** Returns the field name for a key, such as `true`, `5` or `1.5`, or an error that says why the key is not allowed. */
 export function keyText(key: YamlNode): Result<string, string> {
   if (key.kind === 'Mapping')
     return fail('{{ begins an object within an object: fill in the template, or put text that begins so in quotes');

@@ -1,7 +1,9 @@
+// Expands a Kubernetes list, such as the output of `kubectl get -o yaml`, into its objects, by the same rules as
+// `kubectl apply`.
 import { resourceKinds } from '#core/resources/api-group.ts';
 import type { MappingEntry, MappingNode, YamlNode } from './yaml-node.ts';
 
-/** An object, and the offsets between which it is written. */
+/** An object and its range of offsets in the file. */
 interface Placed {
   readonly node: YamlNode;
   readonly from: number;
@@ -9,8 +11,8 @@ interface Placed {
 }
 
 /**
- * The objects that kubectl finds in a document. Whatever has `items` is a list and stands for them: a `List` of
- * `kubectl get`, or a `WorkflowList` of the API server.
+ * Returns the objects in a document. kubectl treats any object with `items` as a list, such as the `List` of `kubectl
+ * get` or the API server's `WorkflowList`.
  */
 export function objectsIn(root: MappingNode, refuse: (offset: number, message: string) => void): readonly Placed[] {
   const items = root.entries.get('items')?.node;
@@ -37,7 +39,7 @@ function misfitIn(list: MappingNode, item: MappingNode): string | undefined {
   return `is no ${wanted}, and kubectl checks each item of a ${wanted}List as one; give the list apiVersion: v1 and kind: List`;
 }
 
-/** An item that says neither its kind nor its apiVersion has those that its list implies. */
+/** An item that has neither `kind` nor `apiVersion` inherits them from its list. */
 function typedBy(list: MappingNode, item: YamlNode): YamlNode {
   if (item.kind !== 'Mapping' || textOf(item, 'kind') + textOf(item, 'apiVersion') !== '') return item;
   const implied = { kind: textOf(list, 'kind').replace(/List$/, ''), apiVersion: textOf(list, 'apiVersion') };

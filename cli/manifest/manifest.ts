@@ -1,25 +1,27 @@
+// A manifest is one Kubernetes object that the CLI has read from a file. It keeps the parsed nodes with their offsets,
+// so that errors can point to a line and column.
 import { stringOf } from '#core/base/json-fields.ts';
 import { positionIn } from './position.ts';
 import type { Note } from './parse-yaml.ts';
 import { valueOf, type YamlNode } from './yaml-node.ts';
 
-/** One file, or what came in by stdin. */
+/** The contents of a file, or of stdin. */
 export interface SourceFile {
-  /** As the user named it; `stdin` for `-`. */
+  /** The path as the user typed it, or `stdin` for `-`. */
   readonly name: string;
   readonly text: string;
 }
 
-/** One object in a file, unchecked. */
+/** One object from a file, not yet validated. */
 export interface Manifest {
   readonly file: SourceFile;
   readonly root: YamlNode;
   readonly value: unknown;
-  /** Empty where the object says none. */
+  /** Empty if the object has none. */
   readonly kind: string;
   readonly apiVersion: string;
   readonly name: string;
-  /** Empty where the object says none. */
+  /** Empty if the object has none. */
   readonly namespace: string;
   readonly changes: readonly Note[];
 }
@@ -34,14 +36,14 @@ export function manifestOf(file: SourceFile, root: YamlNode, changes: readonly N
     value,
     kind: stringOf(fields['kind']) ?? '',
     apiVersion: stringOf(fields['apiVersion']) ?? '',
-    // A cluster would put letters behind it.
+    // A cluster would append a random suffix to `generateName`.
     name: stringOf(name ?? generateName) ?? '',
     namespace: stringOf(namespace) ?? '',
     changes,
   };
 }
 
-/** How people call an object: `Workflow train`, or where it begins when it has no name. */
+/** Names an object in messages: `Workflow train`, or by its line if it has no name. */
 export function titleOf(manifest: Manifest): string {
   const { kind, name } = manifest;
   if (kind !== '' && name !== '') return `${kind} ${name}`;

@@ -1,3 +1,5 @@
+// Parses a YAML or JSON file into Kubernetes objects, as `kubectl apply` would read it, and collects syntax errors with
+// their positions.
 import { findingAt, type Finding } from './finding.ts';
 import { manifestOf, type Manifest, type SourceFile } from './manifest.ts';
 import { documentsIn } from './documents.ts';
@@ -7,11 +9,11 @@ import { newAliasBudget, parseYaml, type ParsedYaml } from './parse-yaml.ts';
 
 export interface ParsedFile {
   readonly manifests: readonly Manifest[];
-  /** What is no YAML, or no object. */
+  /** Errors for documents that are not valid YAML, or not objects. */
   readonly findings: readonly Finding[];
 }
 
-/** Every object in a file, as `kubectl apply` would read it. A document that cannot be read hides no other. */
+/** Returns every object in a file. A document with a syntax error does not prevent the others from being read. */
 export function parseManifests(file: SourceFile): ParsedFile {
   const manifests: Manifest[] = [];
   const findings: Finding[] = [];

@@ -1,3 +1,5 @@
+// Parses one YAML document into values with their file offsets, exactly as kubectl would. It resolves aliases, merge
+// keys and scalar types, and limits the expansion of aliases.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { canonicalJson } from '#core/base/json-text.ts';
 import { keyText } from './key-text.ts';
@@ -7,25 +9,28 @@ import { Refused } from './yaml/refused.ts';
 import type { SyntaxAlias, SyntaxMapping, SyntaxNode, SyntaxScalar } from './yaml/syntax-node.ts';
 import { valueOf, type MappingEntry, type MappingNode, type ScalarNode, type YamlNode } from './yaml-node.ts';
 
-/** Something about a place in a file. */
+/** A message about an offset in a file. */
 export interface Note {
   readonly offset: number;
   readonly message: string;
 }
 
 export interface ParsedYaml {
-  /** Undefined for a document in which nothing stands. */
+  /** Undefined for an empty document. */
   readonly root: YamlNode | undefined;
-  /** Where kubectl and the API server would make something else of what is written. */
+  /** Warnings about values that kubectl or the API server would read differently from how they are written. */
   readonly changes: readonly Note[];
 }
 
-/** Far more nodes than any Workflow may have members. */
+/** Far above the maximum number of members of a Workflow. */
 const maxNodes = 2_000_000;
-/** A text counts as one more node for this many characters, so that aliases of a long one are limited too. */
+/**
+ * A string counts as one extra node for every `charactersPerNode` characters, so that aliases of long strings are
+ * limited too.
+ */
 const charactersPerNode = 8;
 
-/** The nodes that aliases may still add. All documents of a file share it. */
+/** The number of nodes that aliases may still add. All documents of a file share one budget. */
 export interface AliasBudget {
   left: number;
 }
@@ -34,7 +39,7 @@ export function newAliasBudget(): AliasBudget {
   return { left: maxNodes };
 }
 
-/** One document of a file, read as kubectl reads it, with the place of everything. `base` is its offset in the file. */
+/** Parses one document. `base` is its offset in the file. */
 export function parseYaml(text: string, base: number, budget = newAliasBudget()): Result<ParsedYaml, Note> {
   const control = controlCharacter.exec(text);
   if (control !== null) return fail({ offset: base + control.index, message: controlMessage(control[0]) });
@@ -50,7 +55,7 @@ export function parseYaml(text: string, base: number, budget = newAliasBudget())
   }
 }
 
-/** What YAML 1.1 takes for no character of a text. */
+/** The characters that YAML 1.1 does not allow. */
 const controlCharacter = /[\0-\x08\v\f\x0E-\x1F\x7F-\x84\x86-\x9F\uFFFE\uFFFF]/;
 
 function controlMessage(character: string): string {
@@ -61,12 +66,12 @@ function controlMessage(character: string): string {
 
 type Entries = MappingNode['entries'];
 
-/** Makes values of what is written, and follows aliases. */
+/** Converts the syntax tree to values, and expands aliases. */
 class Composer {
   readonly changes: Note[] = [];
   readonly #base: number;
   readonly #budget: AliasBudget;
-  /** What aliases may stand for; undefined while it is not whole. */
+  /** The value of each anchored node. It is undefined while that node is being built. */
   readonly #named = new Map<SyntaxNode, YamlNode | undefined>();
 
   constructor(base: number, budget: AliasBudget) {
@@ -119,7 +124,7 @@ class Composer {
     return { kind: 'Scalar', start, size: 1 + textSize(text), text, value };
   }
 
-  /** Keys and merges in their order: what comes later replaces what is there, as kubectl has it. */
+  /** Applies keys and merges in document order. Later ones override earlier ones, as in kubectl. */
   #mapping(syntax: SyntaxMapping, start: number): MappingNode {
     const entries = new Map<string, MappingEntry>();
     const written = new Set<string>();
@@ -147,7 +152,7 @@ class Composer {
     return name.value;
   }
 
-  /** What `<<` brings in; of several the first counts most, and so comes last. */
+  /** Returns the mappings that `<<` merges. The first of a list has precedence, so it is returned last. */
   #sources(value: SyntaxNode): readonly MappingNode[] {
     const node = this.node(value);
     return (node.kind === 'Sequence' ? node.items.toReversed() : [node]).map((source) => {

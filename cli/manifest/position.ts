@@ -1,4 +1,6 @@
-/** A place in a file as editors count: both from 1. */
+// Converts a character offset in a file to a line and column, for error messages.
+
+/** A line and a column, both counted from 1 as in editors. */
 export interface Position {
   readonly line: number;
   readonly column: number;
@@ -10,7 +12,7 @@ interface WithText {
 
 const lineStarts = new WeakMap<WithText, readonly number[]>();
 
-/** The place of an offset into a file. */
+/** Finds the position by binary search in the line starts, which are cached for each file. */
 export function positionIn(file: WithText, offset: number): Position {
   const starts = lineStarts.get(file) ?? startsOf(file.text);
   lineStarts.set(file, starts);

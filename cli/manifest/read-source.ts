@@ -1,3 +1,4 @@
+// Reads an input file of the CLI up to a size limit, and decodes it as kubectl does.
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { Unusable } from '../exit-code.ts';
@@ -12,7 +13,7 @@ export async function readSource(path: string, mostBytes = mostManifestBytes): P
   return { name, text: textOf(bytes) };
 }
 
-/** Undefined as soon as there are too many: a pipe has no size, and may have no end. */
+/** Returns undefined as soon as the limit is exceeded. A pipe has no known size, and may never end. */
 async function readBytes(path: string, mostBytes: number): Promise<Buffer | undefined> {
   try {
     if (path !== '-' && (await stat(path)).size > mostBytes) return undefined;
@@ -32,7 +33,7 @@ async function readBytes(path: string, mostBytes: number): Promise<Buffer | unde
   }
 }
 
-/** As kubectl decodes a file: UTF-8, or UTF-16 where a byte-order mark says so. */
+/** Decodes UTF-8, or UTF-16 if there is a byte-order mark, as kubectl does. */
 export function textOf(bytes: Uint8Array): string {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return new TextDecoder('utf-16le').decode(bytes);

@@ -1,10 +1,12 @@
+// Resolves YAML scalars to the values that a cluster would store, and warns about surprises, such as `no` becoming
+// false or `010` becoming 8.
 import { isRawNumber, parseJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 
-/** What a scalar stands for once kubectl has read it and the API server has stored it. */
+/** The value of a scalar after kubectl has parsed it and the API server has stored it. */
 export interface Scalar {
   readonly value: unknown;
-  /** Said when that is not what was written. */
+  /** A warning, if the value differs from what was written. */
   readonly change?: string;
 }
 
@@ -23,9 +25,9 @@ const int64Max = 2n ** 63n - 1n;
 const int64Min = -(2n ** 63n);
 
 /**
- * A plain scalar as kubectl's YAML reader (go-yaml v2 under sigs.k8s.io/yaml 1.6) takes it and the API server keeps it:
- * words of YAML 1.1, leading zeros for octals, integers of 64 bits, every other number a double. The error says what
- * kubectl would refuse.
+ * Resolves an unquoted scalar like kubectl's YAML parser (go-yaml v2 under sigs.k8s.io/yaml 1.6) and the API server:
+ * YAML 1.1 booleans, octals with a leading zero, 64-bit integers, and doubles for all other numbers. Returns an error
+ * for what kubectl would reject.
  */
 export function readPlain(text: string): Result<Scalar, string> {
   if (nulls.has(text)) return ok({ value: null });
@@ -41,7 +43,7 @@ function readWord(text: string, value: boolean): Scalar {
   return { value, change: `kubectl reads ${text} as ${value}; quote it to pass the text` };
 }
 
-/** Undefined for what only begins like a number: a date, a version, a time of day. */
+/** Returns undefined for text that only starts like a number, such as a date, a version or a time of day. */
 function readNumber(text: string): Scalar | undefined {
   const plain = text.replaceAll('_', '');
   const whole = integer.exec(plain);
@@ -61,7 +63,7 @@ function readInteger(text: string, sign: bigint, digits: string): Scalar {
   return shown(text, parseJson(String(value)));
 }
 
-/** The API server knows a double's value, not how it was written. */
+/** The API server keeps the value of a double, but not its notation. */
 function normalised(value: number): unknown {
   return Object.is(value, -0) ? 0 : parseJson(String(value));
 }
@@ -81,7 +83,7 @@ function textOf(value: unknown): string {
 
 const isBase64 = /^(?:[A-Za-z0-9+/]{4}|[\r\n])*(?:[A-Za-z0-9+/]{2}(?:==|[A-Za-z0-9+/]=))?[\r\n]*$/;
 
-/** A scalar with an explicit tag such as `!!str`. Tags of one's own change nothing, as with kubectl. */
+/** Resolves a scalar with an explicit tag, such as `!!str`. Custom tags are ignored, as in kubectl. */
 export function readTagged(tag: string, text: string): Result<Scalar, string> {
   switch (tag) {
     case '!!binary':
@@ -102,7 +104,7 @@ export function readTagged(tag: string, text: string): Result<Scalar, string> {
   }
 }
 
-/** `when: !result.ok` is the likeliest way to write one. */
+/** The warning for a custom tag. Users most often write one by accident, as in `when: !result.ok`. */
 function ownTagChange(tag: string): string {
   return `YAML takes ${tag} for a tag, and kubectl leaves it out; put the whole text in quotes`;
 }
@@ -114,7 +116,10 @@ function isOfTag(tag: string, text: string, value: unknown): boolean {
   return typeof value === 'number' || isRawNumber(value);
 }
 
-/** What is told of text that holds a character which nobody means. */
+/**
+ * Returns a warning if the text has a character that is surely unintended: a replacement character or a byte-order
+ * mark.
+ */
 export function oddCharacter(text: string): string | undefined {
   if (text.includes('\uFFFD'))
     return 'holds � in place of what is no UTF-8, and kubectl would pass �; save the file as UTF-8';

@@ -1,15 +1,18 @@
-/** A value as it stands in a file. Offsets count from the beginning of the file. */
+// The parsed values of a manifest, with their file offsets. Converts them to plain JavaScript values, and finds the
+// node for a field path so that an error can point to its line.
+
+/** A parsed value. Offsets count from the start of the file. */
 export type YamlNode = ScalarNode | SequenceNode | MappingNode;
 
 interface NodePlace {
   readonly start: number;
-  /** Nodes within, itself included, with aliases followed: what expands without bound is refused. */
+  /** The number of nodes in this subtree, with aliases expanded. It is used to reject unbounded expansion. */
   readonly size: number;
 }
 
 export interface ScalarNode extends NodePlace {
   readonly kind: 'Scalar';
-  /** As it is written, without quotes. */
+  /** The source text, without quotes. */
   readonly text: string;
   readonly value: unknown;
 }
@@ -30,8 +33,8 @@ export interface MappingEntry {
 }
 
 /**
- * The value that a node stands for, as the API server would serve it: numbers with its text, and the keys of objects in
- * its order, in which tasks get them.
+ * Converts a node to a value as the API server would return it: numbers in its notation, and object keys in its sorted
+ * order, which is the order that tasks see.
  */
 export function valueOf(node: YamlNode): unknown {
   switch (node.kind) {
@@ -48,7 +51,7 @@ export function valueOf(node: YamlNode): unknown {
 
 const segment = /^(?:\.?([\w$-]+)|\."((?:[^"\\]|\\.)*)"|\[(\d+)\])/;
 
-/** Steps of a field path such as `spec.chain[2]."odd key".args`. */
+/** Splits a field path, such as `spec.chain[2]."odd key".args`, into its segments. */
 export function stepsOf(path: string): readonly (string | number)[] {
   const steps: (string | number)[] = [];
   let rest = path;
@@ -60,11 +63,11 @@ export function stepsOf(path: string): readonly (string | number)[] {
   return steps;
 }
 
-/** Where a path leads: the offset of its key or item, and its node; the nearest one above where it leads nowhere. */
+/** The node at a path, and the offset of its key or item. If the path does not exist, its nearest existing ancestor. */
 export interface Found {
   readonly start: number;
   readonly node: YamlNode;
-  /** Every step of the path was there. */
+  /** Whether the complete path exists. */
   readonly isWhole: boolean;
 }
 

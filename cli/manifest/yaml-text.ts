@@ -1,17 +1,19 @@
+// Serialises values as YAML for the manifests that the CLI generates. Short values use flow style, and strings are
+// quoted wherever kubectl would misread them.
 import { isRawNumber } from '#core/base/json-text.ts';
 import { plainJson } from '#core/base/plain-text.ts';
 import { readPlain } from './scalar.ts';
 
-/** What fits into one line is written in one. */
+/** A value that fits within this width is written on one line. */
 const widestLine = 110;
 const plain = /^[A-Za-z0-9_./*][A-Za-z0-9_./*@+-]*$/;
 
-/** Writes a value as YAML that kubectl reads back the same, in the style of the examples. */
+/** Formats a value as YAML that kubectl reads back unchanged, in the style of the examples. */
 export function yamlText(value: object): string {
   return `${blockOf(value, 0)}\n`;
 }
 
-/** A mapping or a list, its first line without indentation. */
+/** Formats a mapping or list in block style. The first line is not indented. */
 function blockOf(value: object, indent: number): string {
   const lead = `\n${' '.repeat(indent)}`;
   if (Array.isArray(value))
@@ -23,7 +25,7 @@ function blockOf(value: object, indent: number): string {
 }
 
 function entryOf(item: unknown, indent: number): string {
-  // The outer levels are always written out: metadata and spec, and the steps of a canvas.
+  // The outer levels always use block style: `metadata`, `spec`, and the steps of a canvas.
   const isOuter = indent === 0 || holdsObjects(item);
   const line = isOuter ? undefined : oneLine(item, indent);
   if (line !== undefined || !isFilled(item)) return ` ${line ?? flowOf(item)}`;
@@ -35,7 +37,7 @@ function nested(item: unknown, indent: number): string {
   return oneLine(item, indent) ?? (isFilled(item) ? blockOf(item, indent) : flowOf(item));
 }
 
-/** Undefined for what is too long for a line, or holds steps of its own. */
+/** Returns the flow style of a value, or undefined if that is too long or the value has nested steps. */
 function oneLine(value: unknown, indent: number): string | undefined {
   if (isFilled(value) && Object.values(value).some(holdsObjects)) return undefined;
   const line = flowOf(value);
@@ -61,7 +63,7 @@ function flowOf(value: unknown): string {
   return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
 }
 
-/** Without quotes only what no reader takes for anything but text. */
+/** Formats a string. It is left unquoted only if no parser could read it as another type. */
 function textOf(text: string): string {
   const read = plain.test(text) && !/^[*]/.test(text) ? readPlain(text) : undefined;
   if (read?.ok === true && read.value.value === text) return text;

@@ -1,3 +1,5 @@
+// Handles the requests that Arpeggio's pytest fixture sends from Python to the engine process: start a workflow run,
+// apply an action to it, read its state, and clean up after the test.
 import { errorText } from '#core/base/error-text.ts';
 import { emptyCache, type LocalCache } from '../local/local-cache.ts';
 import type { Answers } from '../local/python/link-server.ts';
@@ -7,7 +9,10 @@ interface OfRun {
   readonly run: number;
 }
 
-/** The runs of one test. Questions of tasks go to the run that was moved last, since pytest moves one at a time. */
+/**
+ * Returns the request handlers, which keep the runs of the current test. Requests from tasks go to the run that got the
+ * latest action, because pytest drives one run at a time.
+ */
 export function fixtureAnswers(): Answers {
   const runs: FixtureRun[] = [];
   const caches = new Map<string, LocalCache>();

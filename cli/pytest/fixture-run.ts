@@ -1,3 +1,5 @@
+// One workflow run of Arpeggio's pytest fixture. The real engine runs here, with in-memory stores and a virtual clock,
+// while the pytest process executes the tasks.
 import { pathToFileURL } from 'node:url';
 import { errorText } from '#core/base/error-text.ts';
 import { parseJson } from '#core/base/json-text.ts';
@@ -22,7 +24,7 @@ import { readWorkflow, type TestedWorkflow } from '../testing/tested-workflow.ts
 import { VirtualClock } from '../testing/virtual-clock.ts';
 import { TestWorker } from './test-worker.ts';
 
-/** The arguments of `Workflows.start` in `python/arpeggio_cli/testing.py`. Values of users come as JSON text. */
+/** The arguments of `Workflows.start` in `python/arpeggio_cli/testing.py`. User values arrive as JSON text. */
 export interface RunOrder {
   readonly workflow: { readonly path: string } | { readonly text: string } | { readonly json: string };
   readonly tasksOfApp: readonly string[];
@@ -47,7 +49,7 @@ interface Parts {
   readonly run: LocalRun;
 }
 
-/** A run under a virtual clock, whose tasks pytest runs. */
+/** A run under a virtual clock, whose tasks pytest executes. */
 export class FixtureRun {
   readonly answers: Answers;
   readonly #parts: Parts;
@@ -67,7 +69,7 @@ export class FixtureRun {
     };
   }
 
-  /** `nth` counts the runs of a test, which so get different task ids, and the same ones each time. */
+  /** Starts a run. `nth` is its index within the test, so that runs get distinct but reproducible task ids. */
   static async begin(order: RunOrder, { nth, cache }: { nth: number; cache: LocalCache }): Promise<FixtureRun> {
     const { concurrency = usualConcurrency, startAtMs = Date.parse(usualStart) } = order;
     const clock = new VirtualClock(startAtMs);
@@ -83,7 +85,7 @@ export class FixtureRun {
     return new FixtureRun({ local, queues, clock, worker, run });
   }
 
-  /** Returns at once. pytest then asks for jobs until it gets none. */
+  /** Starts the action and returns immediately. pytest then polls for jobs until it gets none. */
   move(move: Move): void {
     const moving = async (): Promise<void> =>
       move.does === 'advance' ? this.#tested.clock.advance(move.by) : this.#tested[move.does]();
@@ -140,7 +142,7 @@ function tasksIn(spec: WorkflowSpec): readonly string[] {
   return planOf(normalise(spec)).steps.flatMap((step) => (step.kind === 'Task' ? [step.task] : []));
 }
 
-/** With a slip in the name of a stand-in, the real task would run. */
+/** Throws if an option names an unknown task. With a typo in the name of a stub, the real task would run. */
 function demandTask(option: string, task: string, known: ReadonlySet<string>): void {
   if (known.has(task)) return;
   const near = nearestTask(task, [...known]);

@@ -3,11 +3,14 @@ import { dirname } from 'node:path';
 import { openLink } from '../local/python/link-server.ts';
 import { fixtureAnswers } from './fixture-answers.ts';
 
-/** A program: the engine of the pytest fixture (`python/arpeggio_cli/engine.py`). Its argument is the path of its socket. */
+/**
+ * Entry point of the engine process that the pytest fixture starts (`python/arpeggio_cli/engine.py`). It serves the
+ * fixture's requests on the Unix socket whose path is its argument.
+ */
 
 const [, , socket = ''] = process.argv;
 await openLink(socket, fixtureAnswers());
-// Its stdin ends however pytest ends.
+// stdin closes when pytest exits, however it exits.
 process.stdin.resume().on('close', () => {
   rmSync(dirname(socket), { recursive: true, force: true });
   process.exit();

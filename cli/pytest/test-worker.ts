@@ -1,3 +1,5 @@
+// The worker behind Arpeggio's pytest fixture. It passes task messages from the in-memory broker to the pytest process,
+// and simulates the durations of tasks on the virtual clock.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import type { Answers, Question } from '../local/python/link-server.ts';
 import type { BeginOrder, Fate, Job, JobBegin, JobProcesses } from '../local/python/python-job.ts';
@@ -5,33 +7,34 @@ import { PythonWorker, type PythonWorkerOptions } from '../local/python/python-w
 import { fieldsOf } from '../manifest/manifest.ts';
 
 export interface TestWorkerOptions extends Pick<PythonWorkerOptions, 'local' | 'queues' | 'clock' | 'concurrency'> {
-  /** How long tasks take, by their names. */
+  /** The simulated duration of each task, by task name. */
   readonly durationsMs: ReadonlyMap<string, number>;
 }
 
-/** The task that pytest runs now. */
+/** The task that pytest is running. */
 export interface Begun extends JobBegin {
   readonly queue: string;
   readonly atMs: number;
-  /** Its soft time limit has passed before its duration. */
+  /** The soft time limit expired before the simulated duration. */
   readonly isOverdue: boolean;
 }
 
-/** A job for pytest. With a fate it is not run, and only its end is reported. */
+/** A job for pytest. If `fate` is set, pytest does not run the task, and only reports that outcome. */
 interface Handed {
   readonly job: Job;
   readonly fate?: Fate;
 }
 
-/** A job whose duration passes. */
+/** A job that is waiting for its simulated duration to pass. */
 interface Held {
   readonly release: (isOverdue: boolean) => void;
   readonly stop: () => void;
 }
 
 /**
- * Hands jobs to the one thread of pytest. A task with a duration counts as running for so long, and is called only at its
- * end, so many can be slow at once. Each job has a made-up process, on which time limits and cancels act.
+ * Delivers jobs to pytest's single thread. A task with a duration counts as running for that time, but its function is
+ * called only at the end, so many slow tasks can overlap. Each job gets a fake process id, on which time limits and
+ * cancellation act.
  */
 export class TestWorker {
   readonly answers: Answers;
@@ -39,7 +42,7 @@ export class TestWorker {
   readonly #worker: PythonWorker;
   readonly #ready: Handed[] = [];
   readonly #held = new Map<number, Held>();
-  /** By the tags of jobs whose duration is over. */
+  /** The jobs whose duration has passed, by job tag. */
   readonly #released = new Map<string, Begun>();
   readonly #given = new Map<string, { readonly job: Job; readonly pid: number }>();
   #begun: Begun | undefined;
@@ -63,7 +66,7 @@ export class TestWorker {
     return this.#begun;
   }
 
-  /** pytest waits for a job, and there is none. */
+  /** Whether pytest is waiting for a job and there is none. */
   get isResting(): boolean {
     return this.#give !== undefined;
   }
@@ -72,7 +75,7 @@ export class TestWorker {
     while (!this.isResting) await new Promise<void>((resolve) => this.#rested.push(resolve));
   }
 
-  /** Gives the thread back to the test. */
+  /** Returns control to the test once no job is left. */
   async dismiss(): Promise<void> {
     await this.rest();
     this.#answer(null);
@@ -132,7 +135,7 @@ export class TestWorker {
     return { does: 'Wait' };
   }
 
-  /** Returns whether that job was held. */
+  /** Cancels the timer of a delayed job. Returns whether there was one. */
   #drop(pid: number): boolean {
     this.#held.get(pid)?.stop();
     return this.#held.delete(pid);
@@ -155,7 +158,10 @@ export class TestWorker {
   }
 }
 
-/** The task has begun in time, and Celery would judge that only now. */
+/**
+ * Removes `expires`. The task started in time, but Celery would check the expiry only now, after the simulated
+ * duration.
+ */
 function withoutExpiry(job: Job): Job {
   const message = fieldsOf(parseJson(job.text));
   return { ...job, text: stringifyJson({ ...message, headers: { ...fieldsOf(message['headers']), expires: null } }) };

@@ -1,7 +1,8 @@
+// Flattens the failures of a run into one row for each failed item or task, for the JSON that the CLI prints.
 import { defined } from '#core/base/defined.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 
-/** A task that failed, or an element that failed without one. */
+/** A failed task, or an element that failed without a task. */
 export interface ShownFailure
   extends
     Pick<WorkflowTaskFields, 'path' | 'itemPath' | 'errorType' | 'errorMessage'>,
@@ -9,15 +10,15 @@ export interface ShownFailure
   readonly failedItems?: Readonly<WorkflowTaskFields['failedItems']>;
 }
 
-/** One failed item, or a failure outside of maps. Scripts read these fields. */
+/** A failed map item, or a failure outside any map. Users' scripts rely on these fields. */
 export interface FailureRow extends Omit<ShownFailure, 'failedItems'> {
-  /** Its index in the list of the innermost map. */
+  /** The item's index in the innermost map. */
   readonly item?: number;
   /** The item as JSON text. */
   readonly value?: string;
 }
 
-/** One row for each item: all items of a chunk or batch have its error. */
+/** Returns one row for each item. All items of a failed chunk or batch share its error. */
 export function failureRows({
   path,
   task,

@@ -1,3 +1,5 @@
+// Shows the progress of a run as plain lines, one for each state change. Used when the output is not an interactive
+// terminal.
 import { plainLine } from '#core/base/plain-text.ts';
 import { durationText } from '#core/base/duration-text.ts';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
@@ -15,11 +17,11 @@ export interface LineDisplayOptions {
   readonly nowMs: () => number;
 }
 
-/** States that say nothing that the next would not say. */
+/** Transient states that are not printed, because the next state implies them. */
 const untold: ReadonlySet<string> = new Set(['Waiting', 'Queued', 'Held', 'Active']);
 const gatherMs = 20;
 
-/** One line for each change, for files and pipes: `   1.2s  Succeeded   add  spec.chain[0]  0.3s`. */
+/** Prints lines such as `   1.2s  Succeeded   add  spec.chain[0]  0.3s`. */
 export class LineDisplay implements RunDisplay {
   readonly #options: LineDisplayOptions;
   readonly #elements: readonly GraphElement[];
@@ -81,7 +83,10 @@ export class LineDisplay implements RunDisplay {
     return parts.join('  ');
   }
 
-  /** Returns when the phase began in which the element was. Progress begins none, nor does a retry within a map. */
+  /**
+   * Records the element's current phase, and returns when its previous one began. Neither progress nor a retry within a
+   * map starts a new phase.
+   */
   #enter({ path, kind }: GraphElement, { state, attempt }: ShownState, nowMs: number): number | undefined {
     const before = this.#phases.get(path);
     const phase = kind === 'map' ? kind : [state, attempt].join(' ');
@@ -94,13 +99,13 @@ function calledText({ name, label }: GraphElement): string {
   return plainLine(name === undefined ? label : `${label} (${name})`);
 }
 
-/** What has states that are worth a line: tasks, maps and handlers. */
+/** Returns the elements whose states are printed: tasks, maps and handlers. */
 function shownElements(element: GraphElement): readonly GraphElement[] {
   const below = element.children.flatMap(shownElements);
   return element.kind === 'task' || element.kind === 'map' ? [element, ...below] : below;
 }
 
-/** An errback whose occasion never came was not skipped by anyone. */
+/** Whether this is a callback or errback that was never triggered. Printing it as skipped would be misleading. */
 function isNoHandlersTurn({ path }: GraphElement, { state }: ShownState): boolean {
   return state === 'Skipped' && /\.link(?:Error)?\[/.test(path);
 }

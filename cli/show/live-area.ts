@@ -1,3 +1,4 @@
+// Redraws a block of lines in place at the bottom of the terminal, with ANSI escape codes, to show live progress.
 import { stripVTControlCharacters } from 'node:util';
 
 const hideCursor = '\x1b[?25l';
@@ -8,7 +9,7 @@ export interface LiveAreaOptions {
   readonly columns: () => number;
 }
 
-/** Lines at the bottom of a terminal that are drawn over themselves. */
+/** A block of lines that each `draw` overwrites. The cursor is hidden until `end`. */
 export class LiveArea {
   readonly #options: LiveAreaOptions;
   #drawnLines = 0;
@@ -18,7 +19,7 @@ export class LiveArea {
     options.write(hideCursor);
   }
 
-  /** Draws the lines in place of those of before. What is above scrolls by. */
+  /** Replaces the previous lines. The lines in `above` are printed once, above the block, and scroll away. */
   draw(lines: readonly string[], above: readonly string[] = []): void {
     const { write, columns } = this.#options;
     const width = columns();
@@ -28,13 +29,16 @@ export class LiveArea {
     this.#drawnLines = lines.length;
   }
 
-  /** Leaves the last lines where they are. */
+  /** Restores the cursor, and leaves the last lines on the screen. */
   end(): void {
     this.#options.write(showCursor);
   }
 }
 
-/** Longer lines would wrap, and the next drawing would begin too low. Colours are given up for such a line. */
+/**
+ * Truncates a line to the terminal's width, which drops its colours. A wrapped line would make the next redraw start
+ * too low.
+ */
 function cut(line: string, columns: number): string {
   const plain = stripVTControlCharacters(line);
   return plain.length <= columns ? line : `${plain.slice(0, columns - 1)}…`;

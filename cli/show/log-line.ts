@@ -1,19 +1,20 @@
+// Formats the log entries of tasks and workers for the terminal.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
 import type { Terminal } from './terminal.ts';
 
-/** A line that a task or its worker wrote. */
+/** A log entry from a task or its worker. */
 export interface LogEntry {
   readonly level: 'debug' | 'info' | 'warn' | 'error';
   readonly message: string;
-  /** Of the task that wrote it; absent for the worker's own. */
+  /** The task that logged the entry. Absent if the worker logged it. */
   readonly task?: string;
-  /** Where the task stands in spec. */
+  /** The task's path in the spec. */
   readonly path?: string;
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
-/** `[preprocess chain[1].group[0]] read it rows=12` */
+/** Formats an entry like `[preprocess chain[1].group[0]] read it rows=12`. */
 export function logLine({ level, message, task, path, fields }: LogEntry, { style }: Pick<Terminal, 'style'>): string {
   const origin =
     task === undefined ? 'arpeggio' : path === undefined ? task : `${task} ${path.replace(/^spec\.?/, '')}`;

@@ -1,7 +1,10 @@
 import type { RunDisplay } from './run-display.ts';
 import type { Terminal } from './terminal.ts';
 
-/** Shows nothing while the run goes on; says only what the program itself has to say. */
+/**
+ * The display for `--quiet`. It shows neither the progress of a run nor task logs, and prints only the CLI's own
+ * messages.
+ */
 export function quietDisplay(terminal: Terminal): RunDisplay {
   return {
     show: () => undefined,

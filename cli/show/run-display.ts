@@ -1,20 +1,22 @@
+// The interface through which the CLI shows the progress of a run. It is implemented as a live tree, as plain lines,
+// and as a quiet display.
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { LogEntry } from './log-line.ts';
 import type { ShownState } from './shown-state.ts';
 
-/** What a display is shown of a run. */
+/** The current status of a run, and the state of each element by path. */
 export interface RunSight {
   readonly status: WorkflowStatus;
   readonly states: ReadonlyMap<string, ShownState>;
 }
 
-/** Shows a run while it goes on. */
+/** Shows a run while it is in progress. */
 export interface RunDisplay {
-  /** There is something new to see; called as often as one likes. */
+  /** Signals that the run has changed. It is cheap to call often. */
   show(): void;
   log(entry: LogEntry): void;
-  /** A sentence of the program's own. */
+  /** Prints a message from the CLI itself. */
   say(text: string): void;
-  /** Shows what is last to be seen, and leaves the terminal as it was. */
+  /** Shows the final state, and restores the terminal. */
   end(): void;
 }

@@ -1,19 +1,23 @@
+// Collects the state of each element of a run for display on a terminal, and maps each state to a symbol and a colour.
 import { plainLine } from '#core/base/plain-text.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { CacheFields } from '#core/cache/cache-words.ts';
 
-/** How one element stands, as people are told. */
+/** The state of one element, as displayed to the user. */
 export interface ShownState extends CacheFields {
   readonly state: string;
   readonly attempt?: number;
-  /** Of a map, or as the task itself says: `12/100`. */
+  /** The progress of a map, or the progress that a task reports, such as `12/100`. */
   readonly progress?: string;
   readonly message?: string;
 }
 
 type Row = Omit<ShownState, 'message'> & { readonly path: string };
 
-/** What is known of every element by its path: status tells most, and lists a hundred; of the others their state. */
+/**
+ * Returns the state of every element by path. The status has the most detail but lists only a hundred steps, so
+ * `elements` supplies the others.
+ */
 export function shownStates(
   elements: ReadonlyMap<string, ShownState>,
   { steps = [], handlers = [], failures = [] }: WorkflowStatus,

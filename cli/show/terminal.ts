@@ -1,13 +1,14 @@
+// Wraps stdout and stderr for the CLI, and detects the terminal's size and whether it supports colours and redrawing.
 import { styleText } from 'node:util';
 import { resultWriter } from '../own-stdout.ts';
 
 type Format = Parameters<typeof styleText>[0];
 
-/** Where a command writes: results to stdout, notes and errors to stderr. */
+/** The output of a command: results go to stdout, messages and errors to stderr. */
 export interface Terminal {
   out(text: string): void;
   err(text: string): void;
-  /** Whether a person looks at the shown stream, so that lines may be written over. */
+  /** Whether the output is an interactive terminal, so that lines can be redrawn. */
   readonly isLive: boolean;
   size(): { readonly rows: number; readonly columns: number };
   readonly style: (format: Format, text: string) => string;
@@ -17,13 +18,14 @@ const usualRows = 24;
 const usualColumns = 80;
 
 /**
- * The terminal of this process. Keeps the real streams, whatever is put in their place later. `shown` is the stream for
- * people, which decides about colours and size: stderr for `arpeggio run`, whose stdout is only for the result.
+ * Opens the terminal of this process. It keeps writing to the real streams even if they are intercepted later. `shown`
+ * is the stream that people read, which determines colours and size. For `arpeggio run` that is stderr, because stdout
+ * is reserved for the result.
  */
 export function openTerminal(mayColour: boolean, shown: 'stdout' | 'stderr' = 'stderr'): Terminal {
   const { stdout, stderr } = process;
   const looked = shown === 'stdout' ? stdout : stderr;
-  // Whoever reads may stop reading, as head does; that is no fault.
+  // The reader may close the pipe early, as `head` does. That is not an error.
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined);
   const out = resultWriter() ?? stdout.write.bind(stdout);
   const err = stderr.write.bind(stderr);

@@ -1,8 +1,11 @@
-/** What costs much is done less often: it may take this share of the time. */
+// Limits how often the CLI redraws its progress display. Requests are coalesced, and the delay grows when drawing is
+// slow.
+
+/** The fraction of time that the callback may take. A slower callback is called less often. */
 const share = 0.1;
 const longestPauseMs = 1_000;
 
-/** Calls soon after it was asked to, once for all who asked meanwhile. */
+/** Calls a function after a short delay, once for all requests made in the meantime. */
 export class Throttle {
   readonly #call: () => void;
   readonly #leastMs: number;
@@ -27,7 +30,7 @@ export class Throttle {
     }, this.#pauseMs);
   }
 
-  /** Calls once more, now, and never again. Repeats do nothing. */
+  /** Makes one final call immediately, and stops. Calling `end` again does nothing. */
   end(): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;

@@ -1,3 +1,4 @@
+// Shows the progress of a run on an interactive terminal, as a tree of its elements that is redrawn in place.
 import { rowText, type GraphElement } from '#core/canvas/graph-element.ts';
 import { cacheWords } from '#core/cache/cache-words.ts';
 import { fittingRows, type TreeRow } from '../graph/tree-rows.ts';
@@ -13,13 +14,13 @@ export interface TreeDisplayOptions {
   readonly title: string;
   readonly graph: GraphElement;
   readonly see: () => RunSight;
-  /** Between two drawings. Default 80. */
+  /** The minimum time between two redraws. Default: 80. */
   readonly pauseMs?: number;
 }
 
 const urgency: Readonly<Record<string, number>> = { Failed: 3, Lost: 3, Running: 2, Active: 2, Retrying: 2 };
 
-/** A tree that is drawn over itself while the run goes on; what tasks write scrolls by above it. */
+/** Draws the tree within the terminal's height. Task logs scroll by above it. */
 export class TreeDisplay implements RunDisplay {
   readonly #options: TreeDisplayOptions;
   readonly #above: string[] = [];

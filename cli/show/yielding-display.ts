@@ -1,11 +1,13 @@
+// Wraps the progress display of `arpeggio run` so that it can be paused while a debugger, such as pdb, uses the
+// terminal.
 import { setTimeout as after } from 'node:timers/promises';
 import type { LogEntry } from './log-line.ts';
 import type { RunDisplay } from './run-display.ts';
 
-/** Longer than lines are gathered. */
+/** How long to wait for pending lines. It must exceed the throttle delay of `LineDisplay`. */
 const lastLinesMs = 40;
 
-/** A display that can leave the terminal to a debugger for a while. Logs wait meanwhile. */
+/** A display that buffers logs and messages while it is paused. */
 export class YieldingDisplay implements RunDisplay {
   readonly #make: () => RunDisplay;
   readonly #isLive: boolean;
@@ -13,7 +15,7 @@ export class YieldingDisplay implements RunDisplay {
   #held: LogEntry[] | undefined;
   #said: string[] = [];
 
-  /** `isLive`: the display draws over itself, so it begins anew below what the debugger wrote. */
+  /** `isLive` means that the display redraws in place, so it has to be recreated below the debugger's output. */
   constructor(make: () => RunDisplay, isLive: boolean) {
     this.#make = make;
     this.#isLive = isLive;
@@ -39,7 +41,7 @@ export class YieldingDisplay implements RunDisplay {
     this.#display.end();
   }
 
-  /** Resolves when nothing more is written. */
+  /** Pauses the display. Resolves once it has stopped writing. */
   async yield(): Promise<void> {
     this.#held = [];
     if (this.#isLive) this.#display.end();

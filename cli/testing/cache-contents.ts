@@ -1,10 +1,17 @@
+// Links the opaque `TestCache` objects of `arpeggio/testing` to the in-memory result caches behind them.
 import { emptyCache, type LocalCache } from '../local/local-cache.ts';
 import type { TestCache } from './tested-run.ts';
 
-/** Apart from `newCache`, because the package's types must hold without those of Node, which `LocalCache` names. */
+/**
+ * This is not in the file of `newCache`, because `LocalCache` refers to Node's types, and the package's type
+ * declarations must compile without them.
+ */
 export const cacheContents = new WeakMap<TestCache, LocalCache>();
 
-/** Throws TypeError for anything that `newCache` did not make. */
+/**
+ * Returns the cache behind a `TestCache`, or an empty one for undefined. Throws TypeError for an object that `newCache`
+ * did not create.
+ */
 export function contentsOf(cache: TestCache | undefined): LocalCache {
   const local = cache === undefined ? emptyCache() : cacheContents.get(cache);
   if (local === undefined) throw new TypeError('the option cache is no cache; give what newCache() returns');

@@ -1,3 +1,5 @@
+// Implements `TestedRun`, the object through which a test inspects and controls a workflow. It advances the virtual
+// clock from timer to timer, and waits after each for the engine and the tasks to become idle.
 import { decodeValue } from '#worker/tasks/typed-value.ts';
 import type { LocalRun } from '../local/local-run.ts';
 import { msOf } from './test-scope.ts';
@@ -5,19 +7,19 @@ import type { RecordingRunner } from './recording-runner.ts';
 import type { TestClock, TestedCall, TestedFailure, TestedHandler, TestedRun } from './tested-run.ts';
 import { turnOfLoop, type VirtualClock } from './virtual-clock.ts';
 
-/** So many turns of the event loop without anything new, and nothing more happens by itself. */
+/** The run counts as idle after this many event loop iterations without activity. */
 const quietTurns = 8;
-/** Beyond this nobody waits for anything but what never comes. */
+/** The maximum virtual time for which `finish` waits. A run that needs longer is assumed never to end. */
 const longestMs = 366 * 24 * 3_600_000;
 
 export interface EngineRunParts {
   readonly run: LocalRun;
   readonly clock: VirtualClock;
-  /** pytest notes its calls itself. */
+  /** `calls` is optional, because the pytest fixture records its calls in Python. */
   readonly runner: Pick<RecordingRunner, 'rest' | 'isResting'> & Partial<Pick<RecordingRunner, 'calls'>>;
 }
 
-/** A run, its clock and what was noted of its tasks. */
+/** Combines a local run, its virtual clock and the recorded calls of its tasks. */
 export class EngineRun implements TestedRun {
   readonly clock: TestClock;
   readonly #run: LocalRun;
@@ -114,7 +116,7 @@ export class EngineRun implements TestedRun {
     return this.#configure({ cancel: false, retryFailed: this.#run.settings.retryFailed + 1, retryItems });
   }
 
-  /** Until nothing more happens without time passing. */
+  /** Waits until nothing more can happen without advancing the clock. */
   async settle(): Promise<void> {
     let seen = -1;
     for (let quiet = 0; quiet < quietTurns; quiet += 1) {

@@ -1,3 +1,5 @@
+// The task runner of `arpeggio/testing`. It records every call for the test's assertions, and tracks whether any task
+// is busy, because virtual time may advance only while none is.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { InlineRunner } from '#worker/runtime/inline-runner.ts';
@@ -14,12 +16,15 @@ import { withinCall } from './test-scope.ts';
 import type { TestedCall } from './tested-run.ts';
 import type { VirtualClock } from './virtual-clock.ts';
 
-/** A call as it is noted; `pathOf` needs the plan, which is there only when the run has begun. */
+/**
+ * A recorded call. Its path is looked up later by id, because that needs the plan, which exists only once the run has
+ * begun.
+ */
 export type NotedCall = Omit<TestedCall, 'path' | 'item'> & { readonly id: string };
 
 type Open = { -readonly [K in keyof NotedCall]: NotedCall[K] };
 
-/** Runs tasks in this thread, notes each call, and knows whether any of their code is at work. */
+/** Runs tasks in the test's own thread, and records each call. */
 export class RecordingRunner implements CallRunner {
   readonly calls: NotedCall[] = [];
   readonly #inline: InlineRunner;
@@ -33,7 +38,7 @@ export class RecordingRunner implements CallRunner {
     this.#clock = clock;
   }
 
-  /** Resolves when no task's code is at work: all have ended, or wait for virtual time. */
+  /** Resolves when no task is busy: each has either ended or is waiting for virtual time. */
   async rest(): Promise<void> {
     while (this.#atWork > 0) await new Promise<void>((resolve) => this.#rested.push(resolve));
   }
@@ -53,7 +58,7 @@ export class RecordingRunner implements CallRunner {
     };
     const outcome = await withinCall(scope, () => this.#inline.run(call, { ...support, hasValues }));
     work.end();
-    // The worker does not count what a task returns or throws after it was stopped for good.
+    // The worker ignores what a task returns or throws after it has been stopped for good.
     if (isFinal(scope.signal.reason)) noted.outcome = 'Stopped';
     else close(noted, outcome);
     return outcome;
@@ -63,7 +68,7 @@ export class RecordingRunner implements CallRunner {
     return Promise.resolve();
   }
 
-  /** One call's share in what is at work. Once it has ended, code that still goes on holds up nobody. */
+  /** Counts one call as busy. After `end`, code that the task left running no longer holds up the clock. */
   #begin() {
     let isAtWork = true;
     let hasEnded = false;
@@ -88,7 +93,7 @@ export class RecordingRunner implements CallRunner {
   }
 }
 
-/** No run can tell of it, and the test may be over. */
+/** Logs an error that a task left uncaught after it ended. No run can report it, and the test may be over. */
 function tellLeft({ request, exception, traceback }: LeftError): void {
   const whose = request === undefined ? 'a task module' : `task ${request.task} (${request.id})`;
   console.error(`${whose} left an error after its end that nobody caught: ${traceback ?? exception.messageText}`);

@@ -1,3 +1,5 @@
+// `runWorkflow` and `startWorkflow` of `arpeggio/testing`. They run a workflow inside a unit test, with the real engine
+// and worker, in-memory stores and a virtual clock.
 import { queueNamesIn } from '../local/queue-names.ts';
 import { LocalQueues } from '../local/local-queues.ts';
 import { LocalRun } from '../local/local-run.ts';
@@ -13,12 +15,13 @@ import type { GivenWorkflow, TestedRun, TestOptions } from './tested-run.ts';
 import { VirtualClock } from './virtual-clock.ts';
 import { contentsOf } from './cache-contents.ts';
 
-/** The same in every test, so that ids are the same in every run of it. */
+/** A fixed uid, so that task ids are the same each time a test runs. */
 const uid = 'a5e7a5e7-0000-4000-8000-000000000000';
 
 /**
- * Runs a workflow to its end. Time passes whenever nothing but time is waited for, so countdowns, retries and deadlines
- * cost nothing. Rejects when the workflow is not valid, names a task that is not given, or would never end.
+ * Runs a workflow to its end. The virtual clock skips ahead whenever the workflow is only waiting for time, so
+ * countdowns, retries and deadlines take no real time. Rejects if the workflow is invalid, names a task that is not in
+ * `tasks`, or would never end.
  */
 export async function runWorkflow(workflow: GivenWorkflow, options: TestOptions): Promise<TestedRun> {
   const run = await startWorkflow(workflow, options);
@@ -26,7 +29,7 @@ export async function runWorkflow(workflow: GivenWorkflow, options: TestOptions)
   return run;
 }
 
-/** The same, but time stands still until `clock.advance` or `finish` is called. */
+/** Starts a workflow like `runWorkflow`, but the clock stands still until `clock.advance` or `finish` is called. */
 export async function startWorkflow(workflow: GivenWorkflow, options: TestOptions): Promise<TestedRun> {
   const registry = registryOf([{ name: 'tasks', exports: tasksOf(options) }]);
   const { name, startAt = usualStart, concurrency = usualConcurrency } = options;
@@ -62,7 +65,7 @@ export async function startWorkflow(workflow: GivenWorkflow, options: TestOption
   return tester;
 }
 
-/** Tests in JavaScript may leave them out. */
+/** Returns the `tasks` option, or throws. A test in plain JavaScript can omit it without a type error. */
 function tasksOf(options: { readonly tasks?: object | null } | undefined): object {
   const tasks = options?.tasks;
   if (typeof tasks === 'object' && tasks !== null) return tasks;

@@ -2,7 +2,10 @@ import { emptyCache } from '../local/local-cache.ts';
 import { cacheContents } from './cache-contents.ts';
 import type { TestCache } from './tested-run.ts';
 
-/** An empty cache, for the option `cache` of workflows that run one after the other. */
+/**
+ * Creates an empty cache of task results for tests. Pass it as the `cache` option to several workflows, so that later
+ * ones reuse the results of earlier ones.
+ */
 export function newCache(): TestCache {
   const local = emptyCache();
   const cache = {

@@ -1,13 +1,15 @@
+// `sleep` of `arpeggio/testing`, which lets a task under test wait on the virtual clock. The current task call is found
+// through AsyncLocalStorage.
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { parseDurationMs } from '#core/base/duration.ts';
 
-/** One call of a task in a test, and whether its code is at work. */
+/** The context of one task call in a test. */
 export interface TestCall {
   readonly clock: { readonly after: (delayMs: number, call: () => void) => () => void };
   readonly signal: AbortSignal;
-  /** It waits for virtual time, which may pass. */
+  /** Marks the task as waiting for virtual time, so that the clock may advance. */
   nap(): void;
-  /** It is at work again: no time passes. */
+  /** Marks the task as busy again, which stops the clock. */
   wake(): void;
 }
 
@@ -18,8 +20,8 @@ export function withinCall<T>(call: TestCall, work: () => T): T {
 }
 
 /**
- * Lets virtual time pass within a task of a test: `await sleep('10m')`. Rejects with the signal's reason when the task
- * shall stop before. Throws outside a task.
+ * Waits for virtual time inside a task under test: `await sleep('10m')`. Rejects with the signal's reason if the task
+ * is stopped first. Throws outside a task.
  */
 export async function sleep(duration: string | number): Promise<void> {
   const call = calls.getStore();
@@ -40,7 +42,7 @@ export async function sleep(duration: string | number): Promise<void> {
   }
 }
 
-/** Milliseconds of `'1h30m'`, or of a number of milliseconds. Throws RangeError. */
+/** Converts a duration such as `'1h30m'`, or a number of milliseconds, to milliseconds. Throws RangeError. */
 export function msOf(duration: string | number): number {
   const ms = typeof duration === 'number' ? duration : parseDurationMs(duration);
   if (ms !== undefined && ms >= 0) return ms;

@@ -1,53 +1,63 @@
-/** A workflow to be tested: YAML, a file's URL, an object as it would be in YAML, the spec alone, or a canvas of `arpeggio/client`. */
+// The public types of `arpeggio/testing`, the library for unit tests of workflows.
+
+/**
+ * The workflow to test: YAML text, a file URL, a manifest as an object, only its spec, or a canvas from
+ * `arpeggio/client`.
+ */
 export type GivenWorkflow = string | URL | object;
 
-/** A task, or what stands in for it. */
+/** A task function, or a stub for one. */
 // oxlint-disable-next-line typescript/no-explicit-any -- a task takes whatever its callers send
 export type Task = (...args: any[]) => unknown;
 
-/** What `newCache` returns. */
+/** A cache of task results, created by `newCache`. */
 export interface TestCache {
-  /** The number of results that it holds. */
+  /** The number of cached results. */
   readonly size: number;
 }
 
 export interface TestOptions {
-  /** The tasks by their names: the real ones, or stand-ins. A module's exports will do: `{ ...tasks, train: fake }`. */
+  /** The tasks by name, either real ones or stubs. A module's exports work: `{ ...tasks, train: fake }`. */
   readonly tasks: Readonly<Record<string, unknown>>;
-  /** What the clock shows when the workflow begins. Default: 2026-01-01T00:00:00Z. */
+  /** The time on the virtual clock when the workflow begins. Default: 2026-01-01T00:00:00Z. */
   readonly startAt?: Date | string | undefined;
-  /** Of the Workflow, where the text holds several. */
+  /** The name of the Workflow to run, if the YAML has several. */
   readonly name?: string | undefined;
   /** Values for the parameters of a template. */
   readonly parameters?: Readonly<Record<string, unknown>> | undefined;
-  /** The day or time for which a CronWorkflow runs, as `--at` takes it. Default: its latest time at `startAt`. */
+  /**
+   * The day or time for which a CronWorkflow runs, in the format of `--at`. Default: its latest scheduled time as of
+   * `startAt`.
+   */
   readonly at?: string | undefined;
-  /** Tasks at once. Default 1,000. */
+  /** Maximum number of concurrent tasks. Default: 1,000. */
   readonly concurrency?: number | undefined;
-  /** Workflows that get the same one share the results of their tasks with `cache`. Default: each has its own. */
+  /** Workflows that get the same cache share the results of tasks that have `cache`. Default: a new, empty cache. */
   readonly cache?: TestCache | undefined;
 }
 
 /** One call of a task. */
 export interface TestedCall {
   readonly task: string;
-  /** Where the task stands, such as `spec.chain[1].group[0]`. */
+  /** The task's path in the spec, such as `spec.chain[1].group[0]`. */
   readonly path: string;
-  /** The place of the item, chunk or batch, for a task within a map. Of maps within maps, the innermost one counts. */
+  /**
+   * For a task within a map, the index of its item, chunk or batch. With nested maps, the index in the innermost one.
+   */
   readonly item: number | undefined;
-  /** Positional arguments as the task got them. */
+  /** The positional arguments that the task received. */
   readonly args: readonly unknown[];
   readonly kwargs: Readonly<Record<string, unknown>>;
-  /** 0 for the first time, then one more for each time that the engine ran it again. */
+  /** 0 for the first attempt. It increases each time the engine runs the task again. */
   readonly attempt: number;
-  /** The queue it was sent to. */
+  /** The queue to which the task was sent. */
   readonly queue: string;
-  /** When it began, by the virtual clock. */
+  /** When the call began, on the virtual clock. */
   readonly at: Date;
   readonly outcome: 'Running' | 'Succeeded' | 'Failed' | 'Retried' | 'Ignored' | 'Requeued' | 'Stopped';
-  /** Where it succeeded. */
+  /** The return value, if the call succeeded. */
   readonly result: unknown;
-  /** Where it failed: `ValueError: no`. */
+  /** The error, if the call failed, such as `ValueError: no`. */
   readonly error: string | undefined;
 }
 
@@ -59,7 +69,7 @@ export interface TestedFailure {
   readonly message: string;
 }
 
-/** What became of a link, linkError or finally whose occasion came. */
+/** The state of a `link`, `linkError` or `finally` handler that was triggered. */
 export interface TestedHandler {
   readonly kind: 'Link' | 'LinkError' | 'Finally';
   readonly path: string;
@@ -68,40 +78,54 @@ export interface TestedHandler {
 }
 
 export interface TestClock {
-  /** What the virtual clock shows. */
+  /** The current virtual time. */
   readonly now: Date;
   /** Milliseconds since the workflow began. */
   readonly elapsedMs: number;
-  /** Lets so much time pass, and everything that happens meanwhile happen: `'1h'`, or milliseconds. */
+  /** Advances the clock by a duration (`'1h'`, or milliseconds), and runs everything that becomes due meanwhile. */
   advance(duration: string | number): Promise<void>;
 }
 
-/** A workflow that runs under a virtual clock. Everything but the clock is that of the operator and of its workers. */
+/**
+ * A workflow that runs under a virtual clock. Apart from the clock, it uses the same code as the operator and its
+ * workers.
+ */
 export interface TestedRun {
   /** As in the STATE column: Running, Finalizing, Succeeded, Failed, Cancelled… */
   readonly state: string;
-  /** A sentence about the state. */
+  /** A sentence that explains the state. */
   readonly message: string;
-  /** The final result; undefined while there is none. */
+  /** The final result, or undefined while there is none. */
   readonly result: unknown;
   /** Every call of a task, handlers included, in the order in which they began. */
   readonly calls: readonly TestedCall[];
   readonly failures: readonly TestedFailure[];
   readonly handlers: readonly TestedHandler[];
   readonly clock: TestClock;
-  /** How the element at this path stands: Waiting, Active, Succeeded, Failed, Skipped… Throws where there is none. */
+  /**
+   * Returns the state of the element at this path: Waiting, Active, Succeeded, Failed, Skipped… Throws if there is no
+   * such element.
+   */
   stateOf(path: string): string;
   /** The calls of one task. */
   callsOf(task: string): readonly TestedCall[];
-  /** Lets time pass until the workflow has ended. Rejects when it never will. */
+  /** Advances the clock until the workflow has ended. Rejects if it would never end. */
   finish(): Promise<void>;
-  /** As `cancel: true` in the spec. Resolves when nothing more happens without time passing; so do the next three. */
+  /**
+   * Like `cancel: true` in the spec. Resolves when nothing more can happen without advancing the clock, as do
+   * `suspend`, `resume` and `retryFailed`.
+   */
   cancel(): Promise<void>;
-  /** As `suspend: true`: what is due waits. */
+  /** Like `suspend: true` in the spec: tasks that become due are not sent. */
   suspend(): Promise<void>;
   resume(): Promise<void>;
-  /** As `retryFailed` raised by one: when the workflow has ended, what failed or was cancelled runs again. */
+  /**
+   * Like incrementing `retryFailed` in the spec: once the workflow has ended, its failed and cancelled tasks run again.
+   */
   retryFailed(): Promise<void>;
-  /** The same with `retryItems`: also the items of maps whose failure was allowed, and the steps after them. */
+  /**
+   * Like `retryFailed` with `retryItems`: also reruns the map items whose failure was tolerated, and the steps after
+   * them.
+   */
   retryItems(): Promise<void>;
 }

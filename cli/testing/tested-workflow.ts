@@ -1,3 +1,5 @@
+// Reads and validates the workflow that a test passes to `arpeggio/testing` or the pytest fixture, whether it is YAML
+// text, a file URL, an object or a client canvas.
 import { readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { stringifyJson } from '#core/base/json-text.ts';
@@ -17,7 +19,7 @@ export interface TestedWorkflow {
   readonly queues: Checked['queues'];
 }
 
-/** Throws an Error that lists everything that is wrong with the workflow, or with the tasks that it names. */
+/** Throws an Error that lists every mistake in the workflow, including unknown tasks. */
 export function readWorkflow(
   given: GivenWorkflow,
   { known, missing, ...choice }: Pick<Choice, 'name' | 'parameters' | 'firing'> & Pick<KnownTasks, 'known' | 'missing'>,
@@ -44,7 +46,7 @@ function sourceOf(given: GivenWorkflow): SourceFile {
     'kind' in given || 'spec' in given
       ? given
       : { apiVersion, kind: 'Workflow', metadata: { name: 'workflow' }, spec: given };
-  // JSON is YAML; in this way an object is checked, and its numbers are read, like a file.
+  // JSON is valid YAML. Serialising the object gives it the same checks and number handling as a file.
   return { name: 'workflow', text: stringifyJson(object) };
 }
 
@@ -53,13 +55,13 @@ function fileAt(path: string): SourceFile {
   return { name: path, text: textOf(readFileSync(path)) };
 }
 
-/** Throws for a path: text is the YAML itself. */
+/** Throws if the string looks like a path, because a string is always read as YAML text. */
 function yamlOf(given: string): string {
   if (!/^[^\n:{]+\.(ya?ml|json)$/.test(given)) return given;
   throw new Error(`${given} is read as YAML text and is a path; give a URL: new URL('${given}', import.meta.url)`);
 }
 
-/** An object has fields and no lines. */
+/** Formats a finding without line and column, which an object does not have. */
 function objectText({ path, message }: Finding): string {
   return path === undefined ? message : `${path}: ${message}`;
 }

@@ -1,4 +1,7 @@
-/** What tests of workflows import as `arpeggio/testing`. */
+/**
+ * The public API of `arpeggio/testing`, with which users unit-test their workflows under a virtual clock, without a
+ * cluster.
+ */
 export { runWorkflow, startWorkflow } from './run-workflow.ts';
 export { newCache } from './test-cache.ts';
 export { sleep } from './test-scope.ts';

@@ -1,3 +1,5 @@
+// A fake clock for tests of workflows. Its time advances only on request, so countdowns, retries and deadlines take no
+// real time.
 import type { Clock } from '#operator/runs/ports/run-ports.ts';
 
 interface Timer {
@@ -5,10 +7,10 @@ interface Timer {
   readonly call: () => void;
 }
 
-/** Kept from before any test put fake timers in its place. */
+/** The real `setImmediate`, saved before a test can install fake timers. */
 const realSoon = setImmediate;
 
-/** Time that passes only when it is told to. What is to be done `soon` is done by the event loop, as in a real process. */
+/** A clock whose timers fire only in `moveTo`. Callbacks passed to `soon` run on the real event loop. */
 export class VirtualClock implements Clock {
   #nowMs: number;
   #events = 0;
@@ -18,7 +20,7 @@ export class VirtualClock implements Clock {
     this.#nowMs = startMs;
   }
 
-  /** Rises whenever somebody asked something of the clock. */
+  /** An activity counter. It increases whenever a callback is scheduled or a timer fires. */
   get events(): number {
     return this.#events;
   }
@@ -37,14 +39,14 @@ export class VirtualClock implements Clock {
     realSoon(call);
   };
 
-  /** When the next timer is due; undefined where there is none. */
+  /** Returns when the next timer is due, or undefined if there is none. */
   nextMs(): number | undefined {
     let next: number | undefined;
     for (const { atMs } of this.#timers) if (next === undefined || atMs < next) next = atMs;
     return next;
   }
 
-  /** Moves on to that time, and calls what is due then, in the order in which it was asked for. */
+  /** Advances to that time, and fires the due timers in the order in which they were set. */
   moveTo(atMs: number): void {
     this.#nowMs = Math.max(this.#nowMs, atMs);
     for (const timer of [...this.#timers]) {
@@ -55,7 +57,7 @@ export class VirtualClock implements Clock {
   }
 }
 
-/** One turn of the event loop. */
+/** Resolves after one iteration of the real event loop. */
 export function turnOfLoop(): Promise<void> {
   return new Promise((resolve) => realSoon(resolve));
 }

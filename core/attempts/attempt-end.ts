@@ -1,3 +1,5 @@
+// Converts the outcome of a task into the fields of the attempt event with which the TypeScript worker reports that the
+// attempt has ended.
 import { celeryException, exceptionRepr } from '../celery/exception.ts';
 import { poisonText } from '../celery/poison.ts';
 import type { Outcome } from '../execution/outcome.ts';
@@ -5,7 +7,9 @@ import { noteLimits, type AttemptNote } from './attempt-note.ts';
 
 export type AttemptEnd = Pick<AttemptNote, 'attempt' | 'error' | 'untilMs'>;
 
-/** How an outcome is noted. `isRetried`: the worker has sent the task again, which past the last retry it does not. */
+/**
+ * `isRetried` says whether the worker has published the task again, which it does not do after the last allowed retry.
+ */
 export function endOf(outcome: Outcome, { isRetried, nowMs }: { isRetried: boolean; nowMs: number }): AttemptEnd {
   if (outcome.kind === 'Succeeded') return { attempt: 'Returned' };
   if (outcome.kind === 'Ignored' || outcome.kind === 'Requeued') return { attempt: outcome.kind };

@@ -1,36 +1,48 @@
+// The format, timing and limits of attempt events: the reports that a worker writes to Redis when an attempt of a task
+// starts or ends. The engine follows the tasks of a run by them, and the operator aggregates them into statistics.
+
 /**
- * What a worker of a pool reports about one attempt that it has: one delivery of one message. It never holds arguments
- * or results. Both runtimes write this format (`python/arpeggio_launcher/attempts/` is the other one).
+ * What a worker of a pool reports about one attempt, which is one delivery of one message. It never contains arguments
+ * or results. The Python runtime writes the same format (`python/arpeggio_launcher/attempts/`).
  */
 export interface AttemptNote {
-  /** Comes first, so that the text of a note can be told from that of a result. */
+  /** Must be the first key in the JSON, which is how an event is distinguished from a task result. */
   readonly attempt: AttemptState;
   readonly id: string;
-  /** The encoded id of the step that it works for, unless that is `id`: a client gave that, or it replaces the step. */
+  /**
+   * The encoded id of the step that the task runs for. Set only if it differs from `id`, because `id` is a client id or
+   * the task replaces the step.
+   */
   readonly stepId?: string;
   readonly task: string;
   readonly queue: string;
-  /** The nodename of the worker, which ends with the name of its pod. */
+  /** The worker's Celery nodename, which ends with the name of its pod. */
   readonly worker: string;
   readonly retries: number;
-  /** By the worker's clock. Of two notes about one task, that of the attempt that began later counts. */
+  /** By the worker's clock. Of two events about one task, the one whose attempt began later wins. */
   readonly beganAtMs: number;
   readonly endedAtMs?: number;
-  /** The eta of its message, if that has one. */
+  /** The eta of the message, if it has one. */
   readonly dueAtMs?: number;
   /** `Raised`, `Broken`, `Retrying`, `Rejected`: the exception and the start of its message. `Stopped`: Celery's reason. */
   readonly error?: string;
   /** `Retrying`: when the task is due again. */
   readonly untilMs?: number;
-  /** `Replaced`: the name of the task, or `celery.chain`, `celery.group` or `celery.chord`. */
+  /** `Replaced`: the name of the replacing task, or `celery.chain`, `celery.group` or `celery.chord`. */
   readonly replacedBy?: string;
-  /** The task was not called: its message has ended as this survivor has (`core/celery/merged-call.ts`). */
+  /**
+   * Set if the task was a duplicate and did not run: the id of the primary call whose outcome it got
+   * (`core/celery/merged-call.ts`).
+   */
   readonly mergedInto?: string;
 }
 
 /**
- * `Unstored`: the task ended, and its settings forbid the worker to store a result. `Requeued`: the task put its message
- * back. `Stopped`: it was revoked or had expired. `Broken`: it raised within the replacement of a step, which so cannot go on.
+ * The kind of an attempt event. The less obvious ones:
+ * - `Unstored`: the task ended, and its settings forbid the worker to store a result.
+ * - `Requeued`: the task returned its message to the queue.
+ * - `Stopped`: the task was revoked or had expired.
+ * - `Broken`: the task raised within the replacement of a step, so the replacement cannot continue.
  */
 export type AttemptState = keyof typeof keptMs;
 
@@ -38,8 +50,9 @@ const briefMs = 15_000;
 const dayMs = 86_400_000;
 
 /**
- * For how long the latest note about a task of a Workflow can be looked up by its id. A worker repeats `Begun` while the
- * task runs, so that note is there exactly as long as its holder lives. Notes that decide a step are kept for long.
+ * How long the latest event about a task of a Workflow can be looked up by the task's id. A worker repeats `Begun`
+ * while the task runs, so that event exists exactly as long as the worker is alive. Events that decide a step's outcome
+ * are retained much longer.
  */
 export const keptMs = {
   Begun: briefMs,
@@ -56,28 +69,35 @@ export const keptMs = {
 } as const;
 
 export const noteTimes = {
-  /** Notes wait this long for others, unless one of them changes a step. */
+  /** How long events are buffered to form a batch. An event that changes a step is written immediately. */
   batchMs: 250,
-  /** A shorter task has a result before anybody could see that it runs. */
+  /** Delay before `Begun` is reported. A shorter task has a result before anybody could see it running. */
   tellBegunAfterMs: 1_000,
   repeatBegunMs: 3_000,
-  /** A busy worker lists all attempts that it runs so often. */
+  /** Interval at which a busy worker writes a snapshot: the list of all attempts that it is running. */
   rollCallMs: 10_000,
 } as const;
 
 export const noteLimits = {
   errorCharacters: 200,
   inBatch: 500,
-  /** A worker that runs more attempts lists none. */
+  /** A worker that runs more attempts than this writes no snapshot. */
   inRollCall: 2_000,
-  /** The end of a longer traceback is kept in Python, and its start in JavaScript: there is the innermost frame. */
+  /**
+   * A longer traceback is truncated to the side with the innermost frame: the end in Python, the start in JavaScript.
+   */
   tracebackCharacters: 3_000,
-  /** Between two roll calls a worker notes so many tracebacks, and so many for one task and type of error. */
+  /**
+   * Maximum number of tracebacks that a worker reports between two snapshots: in total, and per task and error type.
+   */
   tracebacks: 40,
   tracebacksOfKind: 10,
-  /** While Redis is away, a worker keeps so many notes. It then drops those that decide nothing. */
+  /**
+   * Maximum number of events that a worker buffers while Redis is unavailable. Beyond it, the worker drops those that
+   * decide no step.
+   */
   waiting: 20_000,
-  /** All batches of a connection together. The oldest are dropped. */
+  /** Maximum size of all unread batches of a connection. The oldest are dropped. */
   recordBytes: 4 * 1024 * 1024,
 } as const;
 
@@ -88,7 +108,7 @@ export function isNoteText(text: string): boolean {
   return text.startsWith('{"attempt":');
 }
 
-/** Undefined for anything but a note whose state this version knows. */
+/** Parses an attempt event. Returns undefined for any other text, and for a state that this version does not know. */
 export function decodeNote(text: string | undefined): AttemptNote | undefined {
   if (text === undefined || !isNoteText(text)) return undefined;
   try {

@@ -1,38 +1,43 @@
+// Tracks the tasks that one entry of a Celery beat schedule has sent, and counts how many failed in a row, for the
+// status of the WorkerPool. Their outcomes are found by task id among the recorded attempts.
 import { msOf } from '../base/iso-date.ts';
 import { shownBeatText, type BeatEntry, type BeatFailing } from '../resources/beat-status.ts';
 import { isFailure, kindOfError } from './fold/failure-groups.ts';
 import { keptLimits } from './fold/kept-limits.ts';
 import { latestOf, type EndedAttempt } from './fold/recorded-attempt.ts';
 
-/** A run of a beat's entry whose end is not known yet. */
+/** A task that a beat entry has sent, and whose outcome is not known yet. */
 export interface OpenRun {
   readonly id: string;
   readonly sentAtMs: number;
 }
 
-/** How the runs of one entry end. Only their ids tell them from other calls of the same task. */
+/** The tracked runs of one beat entry. Only their ids distinguish them from other calls of the same task. */
 export interface EntryRuns {
   readonly task: string;
   readonly lastId: string | undefined;
-  /** The oldest first. */
+  /** Oldest first. */
   readonly open: readonly OpenRun[];
   readonly failing: BeatFailing | undefined;
 }
 
-/** What the record of attempts has for an entry. */
+/** The recorded attempts in which the outcomes of an entry's runs are searched for. */
 export interface KnownEnds {
-  /** The latest attempts of its task, whoever sent them. */
+  /** The latest attempts of the entry's task, whoever sent them. */
   readonly latest: readonly EndedAttempt[];
-  /** Further attempts that did not succeed. */
+  /** Additional attempts that did not succeed. */
   readonly others: readonly EndedAttempt[];
 }
 
-/** In a backlog, so many of the oldest runs are waited for, and so many of the newest. */
+/** When runs pile up, only this many of the oldest and this many of the newest are tracked. */
 const mostOpen = 10;
-/** A run is old after so long, or once a later one was sent. If its success may have gone unseen, it then counts as one. */
+/**
+ * A run counts as old after this time, or once a later run was sent. An old run whose success may have been missed is
+ * assumed to have succeeded.
+ */
 const unseenAfterMs = 3_600_000;
 
-/** Goes on from what an earlier operator has written. */
+/** Restores the tracking state from the status that an earlier operator wrote. */
 export function entryRunsOf({ task, failing }: BeatEntry): EntryRuns {
   return { task, lastId: failing?.taskId, open: [], failing };
 }
@@ -48,14 +53,14 @@ export function withLatestRun(
   return { ...runs, lastId: id, open: open.length > 2 * mostOpen ? open.toSpliced(mostOpen, 1) : open };
 }
 
-/** Whether other calls of the task may have pushed the end of this run out of the latest attempts. */
+/** Whether other calls of the task may have evicted this run's attempt from the list of latest attempts. */
 export function mayBePushedOut({ id, sentAtMs }: OpenRun, latest: readonly EndedAttempt[]): boolean {
   return (
     latest.length >= keptLimits.latestAttempts && latest.every((each) => each.id !== id && each.endedAtMs >= sentAtMs)
   );
 }
 
-/** Counts the runs that have ended. Those before them are not waited for any longer. */
+/** Counts the runs that have ended. Runs that were sent before an ended one are no longer tracked. */
 export function withEnds(
   runs: EntryRuns,
   { latest, others }: KnownEnds,
@@ -78,7 +83,10 @@ function hasFailed(end: EndedAttempt): boolean {
   return end.state === 'Merged' ? end.error !== undefined : isFailure(end);
 }
 
-/** A task that was lost with its worker usually runs again. */
+/**
+ * Returns the final attempt of a run, if it has one. A task that was lost with its worker usually runs again, so `Lost`
+ * is final only for an old run.
+ */
 function endOf(run: OpenRun, attempts: readonly EndedAttempt[], isOld: boolean): EndedAttempt | undefined {
   const [last] = latestOf(
     attempts.filter(({ id }) => id === run.id),

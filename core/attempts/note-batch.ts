@@ -1,3 +1,5 @@
+// The format of the batches in which workers write attempt events to the attempt record (a Redis list), and the
+// defensive parser with which the operator reads them.
 import { cutText } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
 import { fieldsOf, jsonIn } from '../base/json-fields.ts';
@@ -5,37 +7,43 @@ import { keptMs, noteLimits, type AttemptNote } from './attempt-note.ts';
 
 /** The worker process that wrote a batch. */
 export interface NoteWriter {
-  /** Its nodename, which ends with the name of its pod. */
+  /** The worker's Celery nodename, which ends with the name of its pod. */
   readonly worker: string;
-  /** Empty outside Kubernetes. Namespaces may share one record. */
+  /** Empty outside Kubernetes. Several namespaces may share one attempt record. */
   readonly namespace: string;
   readonly podUid: string;
-  /** Tells the starts of one container apart. */
+  /** Distinguishes the restarts of one container. */
   readonly startedAtMs: number;
 }
 
 /**
- * One element of the record. Both runtimes write it as JSON, with `atMs` first. Workers of earlier builds write only the
- * array `notes`.
+ * One element of the attempt record. Both runtimes write it as JSON, with `atMs` first. Workers of earlier versions
+ * write only the array `notes`.
  */
 export interface NoteBatch extends NoteWriter {
   readonly atMs: number;
-  /** Counts the batches of a writer from 1, so a batch that a client sent twice is known. 0 if they are not counted. */
+  /**
+   * The sequence number of the batch, from 1 for each writer. It reveals a batch that a Redis client sent twice. 0 if
+   * the writer does not number its batches.
+   */
   readonly serial: number;
-  /** Set if the worker has dropped notes since this time, because Redis was away. */
+  /** Set if the worker has dropped events since this time, because Redis was unavailable. */
   readonly lostSinceMs?: number;
-  /** The roll call: all attempts that ran at `atMs`. */
+  /** A snapshot of all attempts that were running at `atMs`. */
   readonly running?: readonly AttemptNote[];
-  /** By the id of the task. */
+  /** Keyed by task id. */
   readonly tracebacks?: Readonly<Record<string, string>>;
   readonly notes: readonly AttemptNote[];
 }
 
 const nameCharacters = 253;
-/** The year 5000. Every time up to here can be written as a date. */
+/** The year 5000. Every time up to this one can be formatted as a date. */
 const latestMs = 95_617_584_000_000;
 
-/** Reads what can be read: whoever owns the Redis may have written anything. Undefined if the text is no batch. */
+/**
+ * Parses a batch and skips invalid parts, because whoever owns the Redis may have written anything. Returns undefined
+ * if the text is not a batch.
+ */
 export function decodeBatch(text: string): NoteBatch | undefined {
   const parsed = jsonIn(text);
   const fields = Array.isArray(parsed) ? { notes: parsed } : fieldsOf(parsed);
@@ -56,7 +64,7 @@ export function decodeBatch(text: string): NoteBatch | undefined {
   };
 }
 
-/** The name of the pod in a nodename. */
+/** Extracts the name of the pod from a Celery nodename. */
 export function podOf(worker: string): string {
   return worker.slice(worker.lastIndexOf('@') + 1);
 }

@@ -1,12 +1,12 @@
-/** How long to wait between attempts that fail. */
+/** The first and the maximum delay of an exponential backoff. */
 export interface Backoff {
   readonly baseMs: number;
   readonly capMs: number;
 }
 
 /**
- * The wait before the next attempt. It starts at the base, doubles with each failure and never exceeds the cap.
- * `chance`, in [0, 1), spreads it over its upper half, so that callers who failed together do not retry together.
+ * Exponential backoff with jitter: the delay starts at the base, doubles with each failure and never exceeds the cap.
+ * `random`, in [0, 1), spreads it over its upper half, so that callers that failed together do not retry together.
  * `failures` counts from 1.
  */
 export function backoffMs(backoff: Backoff, failures: number, chance: number): number {

@@ -1,4 +1,4 @@
-/** Encodes bytes as text without `+`, `/` and `=`, for places that do not allow them (RFC 4648 §5). */
+/** Encodes bytes as base64url (RFC 4648 §5): base64 without `+`, `/` and `=`. */
 export function encodeBase64Url(bytes: Uint8Array | readonly number[]): string {
   let binary = '';
   for (const byte of bytes) binary += String.fromCharCode(byte);

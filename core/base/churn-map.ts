@@ -1,9 +1,10 @@
 const LEAST_DELETIONS = 128;
 
 /**
- * A map for entries that come and go thousands of times a second. In V8 each outgrown table of a `Map` points to the
- * next one. Once one of them is old, all later tables and their values survive until a full garbage collection. So this
- * map moves to a new `Map` from time to time. Iteration may still show an entry that was deleted after it began.
+ * A `Map` for entries that are added and deleted thousands of times a second. In V8, each discarded hash table of a
+ * `Map` points to its successor. Once one table is in the old generation, all later tables and their values survive
+ * until a full garbage collection. This class avoids that by periodically copying its entries to a new `Map`. An
+ * iterator may still yield an entry that was deleted after the iteration began.
  */
 export class ChurnMap<Key, Value> {
   #map = new Map<Key, Value>();

@@ -1,3 +1,5 @@
+// Validates JSON text and counts its values without parsing it, so that callers can reject input that would exhaust
+// memory.
 import { endOfString, skipSpace } from './json-span.ts';
 import { limits } from './limits.ts';
 
@@ -6,11 +8,11 @@ const scalar = /-?(?:Infinity|(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)|true|fa
 const needsParsing = /[^ -[\]-\uffff]/;
 
 /**
- * How many values a JSON text has, which may hold Python's `NaN`. Undefined if it is not valid. This takes no memory for
- * the values, whereas a parsed text can take twenty times its length, and nothing can interrupt the parser.
+ * Counts the values in JSON text, which may contain Python's `NaN`. Returns undefined if the text is invalid. Allocates
+ * nothing for the values, whereas `JSON.parse` can need twenty times the length of the text and cannot be interrupted.
  */
 export function countValues(text: string): number | undefined {
-  /** The closing brackets that are still to come. */
+  /** Stack of the closing brackets that are still expected. */
   const open: string[] = [];
   let count = 0;
   for (let at = skipSpace(text, 0); at !== -1; count += 1) {
@@ -26,7 +28,7 @@ export function countValues(text: string): number | undefined {
   return undefined;
 }
 
-/** Whether there is memory for parsing the text. */
+/** Whether the text has few enough values to be parsed safely (`limits.parsedValues`). */
 export function isParseable(text: string): boolean {
   return text.length <= limits.parsedValues || (countValues(text) ?? Infinity) <= limits.parsedValues;
 }
@@ -42,7 +44,7 @@ function afterClosers(text: string, from: number, open: string[]): number {
   return at;
 }
 
-/** Skips the key, within an object. Here and below, -1 stands for a mistake in the text. */
+/** Finds the start of the next value, skipping its key inside an object. Here and below, -1 means a syntax error. */
 function startOfMember(text: string, at: number, open: readonly string[]): number {
   if (at === -1 || open.at(-1) === ']') return at;
   const end = text[at] === '"' ? endOfScalar(text, at) : -1;

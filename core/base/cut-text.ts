@@ -1,4 +1,4 @@
-/** The first characters of a text, as JavaScript counts them; one less where the cut would halve a surrogate pair. */
+/** Keeps the first `characters` UTF-16 code units of a string, or one fewer to avoid splitting a surrogate pair. */
 export function cutText(text: string, characters: number): string {
   if (text.length <= characters) return text;
   const last = text.charCodeAt(characters - 1);
@@ -6,7 +6,7 @@ export function cutText(text: string, characters: number): string {
   return text.slice(0, isHalf ? characters - 1 : characters);
 }
 
-/** The last characters of a text, counted and cut in the same way. */
+/** Keeps the last `characters` UTF-16 code units of a string, or one fewer to avoid splitting a surrogate pair. */
 export function cutBefore(text: string, characters: number): string {
   if (text.length <= characters) return text;
   const first = text.charCodeAt(text.length - characters);

@@ -1,6 +1,6 @@
 /**
- * Formats a time span for people: `420ms`, `3.2s`, `1m3s`, `2h5m`, `3d4h`. A negative span, which clocks can cause,
- * gives `0ms`.
+ * Formats a duration for display: `420ms`, `3.2s`, `1m3s`, `2h5m`, `3d4h`. A negative duration, which clock skew can
+ * cause, gives `0ms`.
  */
 export function durationText(spanMs: number): string {
   const ms = Math.max(0, Math.round(spanMs));

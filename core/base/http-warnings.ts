@@ -1,6 +1,8 @@
 const warning = /\b299 \S+ ("(?:[^"\\]|\\.)*")/g;
 
-/** The sentences in the header `Warning`, with which the API server says what a response lacks. */
+/**
+ * Extracts the messages from an HTTP `Warning` header, which the Kubernetes API uses to report an incomplete response.
+ */
 export function warningsIn(header: string | readonly string[] | undefined): readonly string[] {
   const text = [header ?? []].flat().join(', ');
   return [...text.matchAll(warning)].map(([, quoted = '']) => unquoted(quoted));

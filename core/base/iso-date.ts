@@ -1,7 +1,9 @@
-/** The first and the last millisecond of the years with four digits. */
+// Formats and parses timestamps in the ISO 8601 forms that Python (Celery) and Kubernetes use.
+
+/** The first and last millisecond that a four-digit year can represent. */
 const [firstMs, lastMs] = [Date.parse('0000-01-01T00:00:00Z'), Date.parse('9999-12-31T23:59:59.999Z')];
 
-/** The time that was formatted last. Many tasks end within one millisecond. */
+/** Cache of the last formatted time, because many tasks finish within the same millisecond. */
 let latest = { milliseconds: Number.NaN, text: '' };
 
 /**
@@ -13,7 +15,7 @@ export function isoOf(milliseconds: number): string {
   return latest.text;
 }
 
-/** The second that was formatted last. */
+/** Cache of the last formatted second. */
 let latestSecond = { second: Number.NaN, text: '' };
 
 /** Formats a time as RFC 3339 in whole seconds, as Kubernetes does. */
@@ -34,7 +36,7 @@ const shape = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?(?:Z|([
 
 /**
  * Parses an ISO 8601 date into milliseconds since 1970. A date without an offset is in UTC. A day that does not exist
- * counts on into the next month. Returns NaN for any other text.
+ * rolls over into the next month. Returns NaN for any other text.
  */
 export function msOf(iso: string): number {
   const match = shape.exec(iso);

@@ -1,24 +1,29 @@
+// Lazy, zero-copy access to the values inside JSON text. Used to read canvases from Celery clients, which can be tens
+// of megabytes, without parsing the arguments of their tasks.
 import { isParseable } from './count-values.ts';
 import { endOfString, endOfValue, skipSpace, unquote } from './json-span.ts';
 import { parseJson, type JsonText } from './json-text.ts';
 import { parsePythonJson } from './python-json.ts';
 
-/** A shorter list or object is scanned again when it is skipped. */
+/**
+ * Arrays and objects of at least this length have their end position indexed. Shorter ones are rescanned when skipped.
+ */
 const longFrom = 512;
-/** Python's encoder gives up long before. */
+/** Maximum nesting depth. Python's encoder fails long before it. */
 const mostLevels = 20_000;
 
 const noEnds: ReadonlyMap<number, number> = new Map();
 
 interface Source {
   readonly text: string;
-  /** Where each long list or object ends, by its start. */
+  /** The end position of each long array or object, by its start position. */
   readonly ends: ReadonlyMap<number, number>;
 }
 
 /**
- * A value within a valid JSON text, which may hold Python's `NaN`. It is taken apart one level at a time, and nothing
- * is copied. So a part keeps its spelling, parts that nobody asks for take no memory, and deep nesting takes no extra time.
+ * A view of one value inside valid JSON text, which may contain Python's `NaN`. It is split one level at a time,
+ * without copying. A value therefore keeps its original text, unread values use no memory, and deep nesting costs no
+ * extra time.
  */
 export class JsonPart {
   readonly #source: Source;
@@ -72,7 +77,7 @@ export class JsonPart {
     return fields;
   }
 
-  /** The items of a list, or the keys and values of an object in turn. */
+  /** The items of an array, or the alternating keys and values of an object. */
   #inner(): JsonPart[] {
     const { text, ends } = this.#source;
     const parts: JsonPart[] = [];
@@ -87,8 +92,8 @@ export class JsonPart {
 }
 
 /**
- * Parses the JSON that Python writes. Numbers keep their text, unless it holds `NaN` or `Infinity`. Throws SyntaxError,
- * and RangeError if there is no memory for it.
+ * Parses JSON as Python writes it. Numbers keep their original text, unless the input contains `NaN` or `Infinity`.
+ * Throws SyntaxError for invalid input, and RangeError if it has too many values to parse safely.
  */
 export function parseSpelled(text: string): unknown {
   if (!isParseable(text)) throw new RangeError('the text has too many values');

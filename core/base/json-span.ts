@@ -1,3 +1,5 @@
+// Splits and joins JSON text without parsing it. Task arguments and results pass through unchanged this way: a round
+// trip through `JSON.parse` would turn `1.0` into `1` and round large integers.
 import type { JsonText } from './json-text.ts';
 
 const QUOTE = 0x22;

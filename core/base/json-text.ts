@@ -1,3 +1,5 @@
+// Lossless JSON: the `JsonText` type, and a parser and serializer that preserve the exact text of numbers.
+
 declare const brand: unique symbol;
 
 /**
@@ -22,17 +24,17 @@ const json = JSON as unknown as {
 };
 
 /**
- * Matches text that may contain a number whose spelling JavaScript would lose. All other text goes to the plain parser,
- * which is ten times as fast. A match must begin and end where a value can, so that times and UUIDs in strings do not
- * match.
+ * Matches text that may contain a number that JavaScript would not write back identically. All other text goes to the
+ * plain parser, which is ten times as fast. A match must begin and end where a value can, so that times and UUIDs in
+ * strings do not match.
  */
 const delicateNumber = /(?:^|[:[,])\s*(?:-0|-?[0-9]{16}|-?[0-9]+[.eE])[0-9.eE+-]*\s*(?:[,\]}]|$)/;
 
 export const nullText = 'null' as JsonText;
 
 /**
- * Parses JSON. A number that would lose its spelling becomes a `RawNumber`. Throws SyntaxError for text that is not
- * JSON.
+ * Parses JSON. A number that would not be written back identically becomes a `RawNumber`. Throws SyntaxError for text
+ * that is not JSON.
  */
 export function parseJson(text: string): unknown {
   return delicateNumber.test(text) ? json.parse(text, keepNumberText) : json.parse(text);

@@ -1,56 +1,66 @@
-/** All limits in one place, each with its unit in its name. `docs/look-up/limits.md` explains them to users. */
+/**
+ * The built-in maximum sizes, counts and times. Names end in their unit. `docs/look-up/limits.md` explains them to
+ * users.
+ */
 export const limits = {
   /** Nesting depth of elements. */
   canvasDepth: 16,
   /**
-   * Elements and handlers of one run. What a map runs counts once for each item or chunk if the spec fixes their
-   * number, and otherwise once.
+   * Number of elements and handlers in one run. The body of a map counts once for each item or chunk if the spec fixes
+   * their number, and otherwise once.
    */
   canvasMembers: 250_000,
   /** Size of the JSON of a canvas that a Celery client sends. As base64 it must fit into `messageBytes`. */
   sentCanvasBytes: 47 * 1024 * 1024,
-  /** Size of its stored form, in which texts are quoted once more. */
+  /** Size of a sent canvas in its stored form, where nested JSON text is escaped once more. */
   storedCanvasBytes: 64 * 1024 * 1024,
-  /** JSON values of a canvas that are parsed at once. Each takes up to 64 bytes. */
+  /** Number of JSON values of a canvas that may be parsed together. Each takes up to 64 bytes. */
   parsedValues: 4_000_000,
-  /** Size of the spec of its Workflow. Kubernetes keeps 1.5 MiB of an object, and the status needs room too. */
+  /**
+   * Size of the Workflow spec for a sent canvas. Kubernetes stores 1.5 MiB per object, which must also fit the status.
+   */
   specBytes: 1_400 * 1024,
-  /** Up to this size, the spec that shows such a canvas has the arguments. */
+  /** Up to this size, the Workflow spec that displays a sent canvas includes the task arguments. */
   shownSpecBytes: 512 * 1024,
-  /** Workflows of one queue for canvases that may run at the same time. */
+  /** Number of Workflows for the sent canvases of one queue that may run concurrently. */
   runningCanvases: 10_000,
-  /** Size of the messages of one queue's live runs without an object. Further canvases wait in the queue. */
+  /** Total message size of one queue's live CanvasRuns. Further canvases wait in the queue. */
   liveObjectlessBytes: 32 * 1024 * 1024,
-  /** Elements and handlers of a canvas that workers drive. */
+  /** Number of elements and handlers in a worker-driven run. */
   smallRunSteps: 32,
-  /** Size of such a canvas as JSON. */
+  /** Size of the canvas of a worker-driven run, as JSON. */
   smallRunBytes: 16 * 1024,
-  /** Size of the messages in the records of one connection's live small runs. Further canvases go to the engine. */
+  /**
+   * Total size of the messages recorded for one connection's live worker-driven runs. Further canvases go to the
+   * engine.
+   */
   liveSmallBytes: 224 * 1024 * 1024,
-  /** A sent canvas is large from this size of its stored form on. Its plan is in memory while it is live. */
+  /** A sent canvas counts as large from this stored size. Its plan stays in memory while it runs. */
   largeCanvasBytes: 1024 * 1024,
-  /** Size of one queue's large canvases that are live. Further canvases wait in the queue. */
+  /** Total size of one queue's live large canvases. Further canvases wait in the queue. */
   liveLargeCanvasBytes: 128 * 1024 * 1024,
-  /** Runs without an object that a connection keeps after they have ended without success. */
+  /** Number of unsuccessful CanvasRuns that a connection retains after they have ended. */
   failedObjectless: 50_000,
-  /** Size of a connection's runs without an object in Redis, beyond which the oldest ended ones are dropped. */
+  /** Total size of a connection's CanvasRuns in Redis. Above it, the oldest finished ones are deleted. */
   objectlessBytes: 384 * 1024 * 1024,
-  /** Earlier sizes of a WorkerPool in its status. */
+  /** Number of earlier scaling decisions in the status of a WorkerPool. */
   earlierDecisions: 10,
   /** Dead letters of one queue; the oldest are dropped. */
   deadLetters: 10_000,
   /** Items of a map. */
   mapItems: 100_000,
-  /** Slots of a run with maps within maps. A member has one for each step of its `each`, also of inner maps. */
+  /**
+   * Number of state slots in a run with nested maps. A member has one for each step of its `each`, inner maps included.
+   */
   nestedSteps: 2_000_000,
   /** Length of a condition, in `when` or `retry.when`. */
   conditionCharacters: 2_048,
-  /** Parts of a condition: names, operators, values, calls. */
+  /** Number of syntax nodes in a condition: names, operators, literals and calls. */
   conditionParts: 250,
   conditionDepth: 32,
   /** Size, as JSON, of each value that a condition reads. */
   conditionValueBytes: 64 * 1024,
-  /** Work of one evaluation of a condition: the parts evaluated, and the values and characters looked at. */
+  /** Cost budget for evaluating a condition once: nodes evaluated, plus values and characters read. */
   conditionWork: 500_000,
   /** Size of one task's result, unless the administrator sets another limit (`PayloadLimits`). */
   resultBytes: 1024 * 1024,
@@ -69,27 +79,29 @@ export const limits = {
   shownResultBytes: 4 * 1024,
   /** Length of an error message as status shows it. */
   shownErrorCharacters: 256,
-  /** Messages in one call to the store of a run, which records and publishes them in one step. */
+  /** Number of messages in one call to the run store, which records and publishes them atomically. */
   publishesPerCall: 500,
-  /** Size of these messages together. A single larger message is sent in a call of its own. */
+  /** Total size of the messages in one such call. A single larger message is sent in a call of its own. */
   publishedBytesPerCall: 8 * 1024 * 1024,
   /** Size of the texts that an operator fetches from Redis in one call. A single larger text is still fetched. */
   fetchedBytes: 8 * 1024 * 1024,
-  /** Size of the results that one decision about a run takes in. A single larger result is taken in alone. */
+  /** Total size of the results that one pass over a run processes. A single larger result is processed alone. */
   recordedBytesPerCall: 8 * 1024 * 1024,
   /**
-   * Approximate size of the results of one Redis, over all its runs, that an operator has received but not yet acted
-   * on. Further results stay in Redis until there is room.
+   * Approximate size of the results that an operator has received from one Redis and not yet processed, over all runs.
+   * Further results stay in Redis until memory is available.
    */
   seenBytes: 64 * 1024 * 1024,
-  /** Size of the failures that a run stores completely. Of further failures it stores only the type and the message. */
+  /**
+   * Total size of the failures that a run stores in full. For further failures it stores only the type and the message.
+   */
   wholeFailuresBytes: 1024 * 1024,
   /**
-   * Size of everything stored beside a result, such as the ids of its children. With more, the result counts as too
+   * Size of the metadata stored with a result, such as the ids of its children. Above it, the result counts as too
    * large.
    */
   besideResultBytes: 16 * 1024 * 1024,
-  /** How long a draining worker tries a Redis that refuses its password or whose certificate it does not trust. */
+  /** How long a draining worker keeps retrying a Redis that rejects its password or has an untrusted certificate. */
   lockedOutMs: 30_000,
   /** Size of one reply from Redis to an operator, and of one published message that the operator receives. */
   replyBytes: 128 * 1024 * 1024,
@@ -98,11 +110,11 @@ export const limits = {
    * operator's limits instead.
    */
   messageBytes: 64 * 1024 * 1024,
-  /** Status shows the progress that a running task reports within this time. */
+  /** Progress that a running task reports appears in status within this time. */
   reportSeconds: 30,
   /**
-   * Status updates for reported progress, per second, for all Workflows together. With more than these, `reportSeconds`
-   * no longer holds.
+   * Status updates per second for reported progress, over all Workflows. If more are needed, `reportSeconds` is no
+   * longer met.
    */
   reportsPerSecond: 5,
   /** Length of a worker's nodename. No pod has a longer one. */
@@ -113,7 +125,7 @@ export const limits = {
   statusSteps: 100,
   /** Failures listed in a Workflow's status. */
   statusFailures: 20,
-  /** Size of one status. The lists in a larger one are cut. */
+  /** Size of one status. The lists in a larger one are truncated. */
   statusBytes: 64 * 1024,
   /** Length of the checkpoint in a status, in characters of base64url. A larger checkpoint is left out. */
   checkpointBytes: 40 * 1024,
@@ -126,6 +138,6 @@ export const limits = {
   killGraceSeconds: 30,
   /** Time that a task has to end after a cancel or a deadline asked it to stop. */
   stopGraceSeconds: 30,
-  /** How often a task runs again after it was lost with its worker. */
+  /** How many times a task is run again after being lost with its worker. */
   lostAttempts: 3,
 } as const;

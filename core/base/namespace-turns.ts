@@ -1,25 +1,28 @@
-/** How many namespaces can begin work while others use all the usual places. */
+// A queue that limits concurrency and serves namespaces round-robin, so that a busy namespace cannot starve the others.
+// Used by the controllers' work queue and for requests to the Kubernetes API.
+
+/** Extra permits for namespaces that have nothing running while others hold all regular permits. */
 export const sparePlaces = 8;
 
 /**
- * Decides which waiting item begins next. Namespaces take turns, and the items of one namespace keep their order. A
- * namespace with nothing at work may use a spare place, so it does not wait for slow work of another namespace.
+ * Decides which waiting item starts next. Items of one namespace start in order. A namespace with nothing running may
+ * use a spare permit, so it never waits for the slow work of another.
  */
 export class NamespaceTurns<T> {
   readonly #places: number;
   readonly #mostOfOne: number;
-  /** The namespaces in the order of their turns. No set is empty. */
+  /** Waiting items by namespace, in round-robin order. No set is empty. */
   readonly #waiting = new Map<string, Set<T>>();
   readonly #working = new Map<string, number>();
   #allWorking = 0;
 
-  /** One namespace gets at most `mostOfOne` of the places. */
+  /** One namespace holds at most `maxPerNamespace` of the permits. */
   constructor(places: number, mostOfOne = places) {
     this.#places = places;
     this.#mostOfOne = mostOfOne;
   }
 
-  /** An item that already waits keeps its place. */
+  /** An item that is already waiting keeps its position. */
   add(namespace: string, item: T): void {
     this.#waiting.set(namespace, (this.#waiting.get(namespace) ?? new Set<T>()).add(item));
   }

@@ -1,6 +1,6 @@
 /**
- * Finds the known word that the author probably meant: one that differs only in case and separators, or else in at most
- * two letters.
+ * Finds a "did you mean" suggestion for a misspelled name: the known word that differs only in case and separators, or
+ * else in at most two letters.
  */
 export function nearestWord(word: string, known: readonly string[]): string | undefined {
   const plain = simplify(word);

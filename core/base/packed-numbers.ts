@@ -1,11 +1,11 @@
 /**
- * Encodes whole numbers as bytes, seven bits in each, the least significant first. The top bit of a byte says that more
- * bytes follow. Small numbers take little room, as a checkpoint needs.
+ * Writes non-negative integers as varints (LEB128): seven bits per byte, least significant first, with the top bit set
+ * if more bytes follow. This keeps the checkpoint of a run small.
  */
 export class PackedNumbers {
   readonly bytes: number[] = [];
 
-  /** Throws RangeError for anything but a whole number from 0 to 2^53 - 1. */
+  /** Throws RangeError for anything but an integer from 0 to 2^53 - 1. */
   add(value: number): void {
     if (!Number.isSafeInteger(value) || value < 0) throw new RangeError(`${value} cannot be packed`);
     let rest = value;
@@ -17,14 +17,14 @@ export class PackedNumbers {
   }
 }
 
-/** The bytes are incomplete, or `PackedNumbers` did not write them. */
+/** The bytes are truncated, or were not written by `VarintWriter`. */
 export class UnpackError extends Error {
   override readonly name = 'UnpackError';
 }
 
 /**
- * Reads numbers in the order in which they were added. The bytes may be damaged or foreign: reading always ends, and
- * every method throws `UnpackError` where it finds nothing valid.
+ * Reads varints in the order in which they were written. The input may be corrupt: reading always terminates, and every
+ * method throws `UnpackError` if it finds nothing valid.
  */
 export class UnpackedNumbers {
   readonly #bytes: Uint8Array;
@@ -46,7 +46,7 @@ export class UnpackedNumbers {
     return bytes;
   }
 
-  /** The next number. Throws `UnpackError` when it is above `most`. */
+  /** Reads the next number. Throws `UnpackError` if it is above `max`. */
   take(most: number = Number.MAX_SAFE_INTEGER): number {
     let value = 0;
     for (let scale = 1; ; scale *= 0x80) {

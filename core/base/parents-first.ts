@@ -4,13 +4,14 @@ import { fail, ok, type Result } from './result.ts';
 export type Parents = readonly (readonly number[])[];
 
 /**
- * The nodes by the length of their longest line of parents, and then by their number. The error is a cycle, in which
- * each node has the next as a parent, and the last has the first. No recursion: a line may have thousands of nodes.
+ * Sorts the nodes so that parents come first: by the length of their longest chain of ancestors, then by number. Fails
+ * with a cycle, in which each node has the next as a parent and the last has the first. Iterative, because a chain may
+ * have thousands of nodes.
  */
 export function parentsFirst(parents: Parents): Result<readonly number[], readonly number[]> {
   const depths = new Map<number, number>();
   const depthOf = (node: number): number => depths.get(node) ?? 0;
-  /** For each node on the path, how many of its parents were looked at. */
+  /** For each node on the path, how many of its parents have been visited. */
   const looked = new Map<number, number>();
   const path: number[] = [];
   for (let start = 0; start < parents.length; start += 1) {

@@ -15,8 +15,8 @@ export interface PayloadLimits {
   /** All arguments of one message. Default: `limits.argumentBytes`. */
   readonly messageBytes?: number;
   /**
-   * Present with a value store: which longer lists travel by reference. The final result can do so only where its reader
-   * reaches the run's store and the value store.
+   * Set if there is a value store: which longer lists are passed by reference. The final result can be only if its
+   * reader can reach both the run store and the value store.
    */
   readonly byReference?: 'ForTasks' | 'AlsoFinal';
 }
@@ -31,12 +31,12 @@ const settings = {
   messageBytes: 'resources.limits.memory of the chart, of which one message may carry a sixteenth',
 } as const;
 
-/** The end of an error message about a value that is too large. */
+/** The advice that ends an error message about a value that is too large. */
 export function wayToRaise(limit: keyof typeof settings): string {
   return `the administrator may raise ${settings[limit]}`;
 }
 
-/** The way out for a list that is too long. */
+/** Advice for a list that is too large when no value store is configured. */
 export const wayToStore = 'name a value store as values in the connection Secret';
 
 export function wayOutOfList(hasValueStore: boolean): string {

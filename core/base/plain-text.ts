@@ -1,3 +1,5 @@
+// Sanitizes untrusted text, such as task errors and logs, so that it cannot control a terminal or hide characters.
+
 /** Terminal escape sequences: colours, links, titles, cursor movements. */
 const orders =
   /(?:\x1b\[|\x9b)[0-?]*[ -/]*[@-~]|(?:\x1b[\]PX^_]|[\x9d\x90\x98\x9e\x9f])[^\x07\x1b\x9c]*(?:\x07|\x1b\\|\x9c)?|\x1b[ -/]*[0-~]/g;
@@ -7,8 +9,8 @@ const hidden = /[\x00-\x08\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]/g;
 const suspicious = /[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]/;
 
 /**
- * Makes text from outside safe to show on a terminal or in a CI log: nothing in it can control the display. Lines and
- * tabs stay, escape sequences are removed, and every other hidden character appears as its number.
+ * Makes untrusted text safe for a terminal or a CI log. Line breaks and tabs stay, escape sequences are removed, and
+ * every other invisible character is shown as `\uXXXX`.
  */
 export function plainText(text: string): string {
   if (!suspicious.test(text)) return text;

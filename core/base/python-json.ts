@@ -1,15 +1,17 @@
+// Parses and writes Python's dialect of JSON, which also allows the literals `NaN`, `Infinity` and `-Infinity`. Python
+// workers can put them in arguments and results, and `JSON.parse` rejects them.
 import { countValues } from './count-values.ts';
 import { rawNumber, stringifyJson, type JsonText } from './json-text.ts';
 
 /**
- * Matches a quote that begins or ends a string (escaped characters are matched first, and so skipped), or a word that
- * Python's `json.dumps` writes and JSON does not have.
+ * Matches a quote that opens or closes a string (escaped characters are matched first, and so skipped), or one of
+ * Python's non-finite literals.
  */
 const wordOrQuote = /\\.|"|-?Infinity|NaN/gs;
 
 /**
- * Replaces each word while the text is parsed. The exponents of these numbers are out of range, so nobody else writes
- * them.
+ * Valid JSON numbers that replace the literals during parsing. Their exponents are out of range, so no real encoder
+ * writes them.
  */
 const standIns: Readonly<Record<string, string>> = { Infinity: '1e999', '-Infinity': '-1e999', NaN: '-0e999' };
 
@@ -36,8 +38,8 @@ export function parsePythonJson(text: string, reviver?: SourceReviver): unknown 
 }
 
 /**
- * Prepares a number for `stringifyPythonJson`, so that it is written as Python writes it even where JSON has no word or
- * too few digits for it.
+ * Prepares a number for `stringifyPythonJson`, so that non-finite numbers and big integers are written as Python writes
+ * them.
  */
 export function pythonNumber(value: number | bigint): unknown {
   if (typeof value === 'bigint') return rawNumber(String(value));
@@ -52,8 +54,8 @@ const standInOrQuote = /\\.|"|-?[01]e999/gs;
 const words = new Map(Object.entries(standIns).map(([word, text]) => [text, word]));
 
 /**
- * Writes a value as Python does. `replacer` must convert its numbers with `pythonNumber`; NaN and infinite numbers
- * become Python's words.
+ * Writes a value as Python does. `replacer` must convert its numbers with `pythonNumber`. Non-finite numbers become
+ * Python's literals.
  */
 export function stringifyPythonJson(value: unknown, replacer: Replacer): JsonText {
   const text = stringify(value, replacer) ?? 'null';
@@ -62,10 +64,10 @@ export function stringifyPythonJson(value: unknown, replacer: Replacer): JsonTex
   ) as JsonText;
 }
 
-/** A longer text is checked without the memory that its values would take. */
+/** Longer text is validated without being parsed, to save memory. */
 const longestParsed = 1024 * 1024;
 
-/** Whether the text is one JSON value, which may contain Python's three words. */
+/** Whether the text is one JSON value, which may contain Python's non-finite literals. */
 export function isPythonJson(text: string): boolean {
   if (text.length > longestParsed) return countValues(text) !== undefined;
   try {
@@ -76,9 +78,7 @@ export function isPythonJson(text: string): boolean {
   }
 }
 
-/**
- * Converts to JSON that every parser accepts: Python's words become strings (`NaN` → `"NaN"`). Numbers keep their text.
- */
+/** Converts to standard JSON: Python's literals become strings (`NaN` → `"NaN"`). Numbers keep their text. */
 export function strictJson(text: JsonText): JsonText {
   if (!mayHoldWords(text)) return text;
   return replaceOutsideStrings(text, wordOrQuote, (found) =>

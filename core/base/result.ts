@@ -1,4 +1,4 @@
-/** An expected outcome as a value. Invalid input from outside is such an outcome, never an exception. */
+/** A success or an expected failure, returned instead of thrown. Invalid external input is always reported this way. */
 export type Result<T, E> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: E };
 
 export function ok<T>(value: T): { readonly ok: true; readonly value: T } {

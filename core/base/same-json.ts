@@ -3,8 +3,8 @@ import { isRawNumber, stringifyJson } from './json-text.ts';
 type Members = Readonly<Record<string, unknown>>;
 
 /**
- * Whether two values have the same `canonicalJson`. It writes no text, ends at the first difference, and does not look
- * into parts that both share.
+ * Deep equality: whether two values have the same `canonicalJson`. It does not serialize objects, stops at the first
+ * difference, and skips parts that are the same object.
  */
 export function isSameJson(one: unknown, other: unknown): boolean {
   if (one === other) return true;

@@ -1,12 +1,18 @@
+// Encodes and decodes the ids of the tasks that the engine publishes. An id is a UUID that contains the run, round,
+// step, member and attempt, so the operator can match a result to its step without a lookup table.
+
 declare const brand: unique symbol;
 
 /** The id of one message. Every new message gets a new id; a message that only moves to another queue keeps its id. */
 export type TaskId = string & { readonly [brand]: true };
 
 /**
- * `Carrier`: the message exists only to call an errback in an unmodified Celery worker. `Note`: there is no message.
- * Our worker stores a note under this id, which tells the operator that the `Message` with the same fields leaves no
- * result. `Record`: there is no message either. Workers of pools store their latest `AttemptNote` under this id.
+ * What an id identifies.
+ * - `Message`: a task message.
+ * - `Carrier`: a message that only calls an errback in an unmodified Celery worker.
+ * - `Note`: no message. Our worker stores a marker under this id to tell the operator that the `Message` with the same
+ *   fields leaves no result.
+ * - `Record`: no message. Workers of pools store the latest `AttemptNote` under this id.
  */
 export type MessageKind = 'Message' | 'Carrier' | 'Note' | 'Record';
 
@@ -50,7 +56,7 @@ export function encodeTaskId(fields: TaskIdFields): TaskId {
 
 const shape = /^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/;
 
-/** Returns undefined for an id from another client. */
+/** Returns undefined for an id that `encodeTaskId` did not produce, such as a client id. */
 export function decodeTaskId(id: string): TaskIdFields | undefined {
   if (!shape.test(id)) return undefined;
   const high = (wordAt(id, 19) - 0x8000) * 0x10000 + wordAt(id, 24);
@@ -67,15 +73,13 @@ export function decodeTaskId(id: string): TaskIdFields | undefined {
   };
 }
 
-/**
- * The id of the note that says that this message leaves no result; undefined when the id is not that of a `Message`.
- */
+/** The id of the marker that says that this message leaves no result. Undefined if `id` is not that of a `Message`. */
 export function noteIdOf(id: string): TaskId | undefined {
   const fields = decodeTaskId(id);
   return fields?.kind === 'Message' ? encodeTaskId({ ...fields, kind: 'Note' }) : undefined;
 }
 
-/** The id of the latest note about this message's attempts; undefined when the id is not that of a `Message`. */
+/** The id under which this message's latest attempt event is stored. Undefined if `id` is not that of a `Message`. */
 export function recordIdOf(id: string): TaskId | undefined {
   const fields = decodeTaskId(id);
   return fields?.kind === 'Message' ? encodeTaskId({ ...fields, kind: 'Record' }) : undefined;
@@ -93,7 +97,7 @@ export function shardOf(run48: string): number {
   return Number.parseInt(run48.slice(0, 2), 16);
 }
 
-/** Ids are made and read for every task, and a table is ten times as fast as `toString(16)`. */
+/** Lookup table: ids are encoded for every task, and this is ten times as fast as `toString(16)`. */
 const hexBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
 /** The low 16 bits as four hex digits. */

@@ -13,10 +13,7 @@ export function utf8Length(text: string): number {
   return bytes;
 }
 
-/**
- * Whether a text is longer than this many UTF-8 bytes. Looks at the characters only when `text.length` does not decide
- * it.
- */
+/** Whether a string is longer than `bytes` in UTF-8. Scans the characters only if `text.length` does not decide it. */
 export function isLongerThan(text: string, bytes: number): boolean {
   if (text.length > bytes) return true;
   return text.length * 3 > bytes && utf8Length(text) > bytes;

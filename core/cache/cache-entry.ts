@@ -1,13 +1,15 @@
+// Types and size accounting for the result cache, which stores the results of tasks that set `cache` so that equal
+// calls can reuse them.
 import type { JsonText } from '#core/base/json-text.ts';
 import { utf8Length } from '#core/base/utf8-length.ts';
 import { folderOf, isCacheFolder, keptReferences } from '#core/celery/large-value.ts';
 
-/** The most that the cache of one namespace holds. Beyond a bound, the entries that were used longest ago are dropped. */
+/** Limits on the cache of one namespace. Above any of them, the least recently used entries are evicted. */
 export interface CacheBounds {
   readonly maxEntries: number;
-  /** In Redis. */
+  /** Total size in Redis. */
   readonly maxBytes: number;
-  /** In the value store. */
+  /** Total size in the value store. */
   readonly maxLargeBytes: number;
 }
 
@@ -17,12 +19,12 @@ export const defaultCacheBounds: CacheBounds = {
   maxLargeBytes: 100 * 1024 ** 3,
 };
 
-/** About what Redis needs for an entry beside its result. */
+/** Approximate Redis memory per entry, in addition to its result. */
 const overheadBytes = 640;
 
 /**
- * Whether a cache is certain to have no room for an entry for each item of so many chunks or batches. Such entries would
- * push out all others and then each other, so the results of that map are kept call by call.
+ * Whether one entry per item would certainly overflow the cache, for a map with `members` chunks or batches. Such
+ * entries would evict all others and then each other, so that map is cached per call instead of per item.
  */
 export function areTooManyItems(
   members: number,
@@ -32,13 +34,13 @@ export function areTooManyItems(
   return (members - 1) * chunk >= Math.min(maxEntries, maxBytes / overheadBytes);
 }
 
-/** The call that made an entry. */
+/** The call that produced an entry. */
 export interface CacheOrigin {
   readonly task: string;
   readonly version: string;
   /** The name of the Workflow. */
   readonly workflow: string;
-  /** The image of its worker, or several if it was one of these. Absent if that is not known. */
+  /** The container image of its worker, or several candidates. Absent if unknown. */
   readonly images?: readonly string[];
 }
 
@@ -47,14 +49,14 @@ export interface EntrySize {
   readonly bytes: number;
   /** The size of its large value, or 0. The items of a stored batch share theirs, which counts once. */
   readonly largeBytes: number;
-  /** The folder of the value store that has its large value, or the empty text. */
+  /** The folder in the value store that contains its large value, or the empty string. */
   readonly folder: string;
 }
 
 export interface NewEntry extends EntrySize {
   readonly key: string;
   readonly origin: CacheOrigin;
-  /** As a run keeps it. */
+  /** The result in the form in which a run stores it. */
   readonly result: JsonText;
   readonly ttlMs: number;
 }
@@ -72,8 +74,8 @@ export interface CacheEntry extends EntryFacts {
 }
 
 /**
- * Undefined for a result that cannot be kept. Workers that do not know the cache put a large value among those of its
- * run, which go with the Workflow.
+ * The size of a cache entry for this result, or undefined if it cannot be cached. Workers without cache support store a
+ * large value in the folder of its run, which is deleted with the Workflow.
  */
 export function sizeOfResult(result: JsonText): EntrySize | undefined {
   const [reference] = keptReferences(result);

@@ -1,3 +1,5 @@
+// Adds result cache information to the status of a Workflow: the hits of each step, where they came from, and which
+// steps are waiting for an equal call in another Workflow.
 import { defined } from '#core/base/defined.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
@@ -11,26 +13,26 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { otherImageWords } from './cache-words.ts';
 import { usesCache } from './uses-cache.ts';
 
-/** What the operator that drives a run knows of its cached tasks: names of Workflows, by step. */
+/** What the operator that drives a run has observed about its cached tasks. The maps are keyed by step index. */
 export interface CacheFacts {
-  /** The Workflow that made the result of the latest hit. */
+  /** The name of the Workflow that produced the latest hit. */
   readonly hitsFrom: ReadonlyMap<number, string>;
-  /** The latest image that made a hit and would not have run its task. */
+  /** The latest image that produced a hit and differs from the images that would have run the task. */
   readonly otherImages: ReadonlyMap<number, string>;
-  /** The Workflow that runs a call for which the step waits. */
+  /** The name of the Workflow that is running the equal call for which the step waits. */
   readonly waitsFor: ReadonlyMap<number, string>;
-  /** False while `waitsFor` may lack waits, because this operator has only just taken the run over. */
+  /** False while `waitsFor` may be incomplete, because this operator has only just resumed the run. */
   readonly knowsWaits: boolean;
 }
 
 interface Hits {
   tasks: number;
   ofOtherImage: number;
-  /** Of chunks and batches. NaN while the length of one is not known. */
+  /** Number of items in cached chunks and batches. NaN while the length of any of them is unknown. */
   items: number;
 }
 
-/** The tasks of a run that took their result from the cache, by each step that status shows for them. */
+/** Counts the cache hits of a run, keyed by the step whose status row shows them. */
 function hitsOf(view: RunView): ReadonlyMap<number, Hits> {
   const { plan, state } = view;
   const hits = new Map<number, Hits>();
@@ -57,7 +59,7 @@ function itemsOf({ plan, state }: RunView, index: number, member: number): numbe
   }
 }
 
-/** The fields of a row with hits. `before` has what earlier operators knew. */
+/** The cache fields of a status row. `before` is the existing row, with what earlier operators observed. */
 function hitFields(hits: Hits, named: Named, before: Partial<StepStatus> = {}) {
   const items = Number.isNaN(hits.items) ? before.cachedItems : hits.items;
   const image = (named.otherImage ?? before.otherImage)?.slice(0, imageCharacters);
@@ -76,10 +78,10 @@ interface Named {
 
 const imageCharacters = 512;
 
-/** States whose message counts tasks. */
+/** Workflow states whose condition message includes task counts. */
 const counting: ReadonlySet<string | undefined> = new Set(['Running', 'Succeeded']);
 
-/** A status with its hits and waits. `shown`: the present status, which knows what earlier operators saw. */
+/** Adds cache hits and waits to a status. `shown` is the current status, with what earlier operators observed. */
 export function withCacheStatus(
   status: WorkflowStatus,
   { view, cache }: { readonly view: RunView; readonly cache?: CacheFacts | undefined },
@@ -114,13 +116,15 @@ function totalsOf(plan: Plan, hits: ReadonlyMap<number, Hits>): Totals {
   return defined({ cached: sumOf('tasks'), cachedByOtherImage: sumOf('ofOtherImage') });
 }
 
-/** The rows of the present status that wait for an equal call, as long as this operator does not know better. */
+/**
+ * The rows of the current status that wait for an equal call. They are kept until this operator knows the waits itself.
+ */
 function unconfirmedWaits(next: WorkflowStatus, shown?: WorkflowStatus, cache?: CacheFacts): readonly StepStatus[] {
   if (cache?.knowsWaits !== false || next.finishedAt !== undefined) return [];
   return shown?.steps?.filter(({ waitsFor }) => waitsFor !== undefined) ?? [];
 }
 
-/** What the message of the condition adds about the cache, with the separator before it. */
+/** The text about the cache that is appended to the condition message, including its separator. */
 function cacheText({ cached, cachedByOtherImage }: Totals, steps: readonly StepStatus[]): string {
   const waiting = steps.find(({ waitsFor }) => waitsFor !== undefined);
   const image = steps.findLast(({ otherImage }) => otherImage !== undefined)?.otherImage;
@@ -130,7 +134,7 @@ function cacheText({ cached, cachedByOtherImage }: Totals, steps: readonly StepS
   return `${hits}; ${plainLine(name ?? task ?? path)} waits for the same call in Workflow ${waitsFor}`;
 }
 
-/** Status shows the tasks within a map in the row of each map around them. */
+/** The status rows that count a step. A task inside a map is counted in the row of every enclosing map. */
 function rowsOf(plan: Plan, step: number): readonly number[] {
   const { kind, map } = stepAt(plan, step);
   if (map === -1) return [step];

@@ -1,3 +1,4 @@
+// Formats the cache fields of a step's status for the CLI and the dashboard, such as "12 cached from nightly-1".
 import { plainLine } from '#core/base/plain-text.ts';
 import type { StepStatus } from '#core/resources/workflow-status.ts';
 import { unknownImage } from './entry-images.ts';
@@ -7,7 +8,7 @@ export type CacheFields = Pick<
   'cached' | 'cachedFrom' | 'cachedItems' | 'cachedByOtherImage' | 'otherImage' | 'waitsFor' | 'progress'
 >;
 
-/** What the cache did for a step, for people. Undefined if it did nothing. */
+/** Describes a step's cache hits and the call that it waits for. Undefined if there is neither. */
 export function cacheWords(row: CacheFields): string | undefined {
   const words = [
     ...(row.cached === undefined ? [] : [hitWords(row)]),
@@ -19,12 +20,12 @@ export function cacheWords(row: CacheFields): string | undefined {
 function hitWords({ cached, cachedFrom, cachedItems, cachedByOtherImage, otherImage, progress }: CacheFields): string {
   const items = cachedItems === undefined ? '' : ` (${cachedItems} ${cachedItems === 1 ? 'item' : 'items'})`;
   const from = cachedFrom === undefined ? '' : ` from ${cachedFrom}`;
-  // Only the row of a map has hits and progress.
+  // Only the row of a map has both hits and progress, and so needs a count.
   const count = progress === undefined ? '' : `${cached} `;
   return `${count}cached${items}${from}${otherImageWords(cachedByOtherImage, otherImage)}`;
 }
 
-/** Follows a number of hits, with the separator before it. */
+/** Says how many hits came from another image. Includes a leading separator, to follow the number of hits. */
 export function otherImageWords(count: number | undefined, image: string | undefined): string {
   if (count === undefined) return '';
   if (image === unknownImage) return `, ${count} made by ${image}`;

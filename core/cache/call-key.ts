@@ -1,15 +1,16 @@
+// Builds the canonical text of a task call, from which the cache store hashes the key in the result cache.
 import { canonicalJson, rawNumber, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson, type SourceReviver } from '#core/base/python-json.ts';
 import { keptReferences, replaceReferences } from '#core/celery/large-value.ts';
 import type { Call } from '#core/workflow/publish/call.ts';
 
-/** A longer argument is compared as it is written, because its parsed form would take too much memory. */
+/** A longer argument is compared verbatim, because parsing it would take too much memory. */
 const longestParsed = 1024 * 1024;
 
 /**
- * The text whose SHA-256 is the key of a call in the cache. It is the same for equal calls: blanks, escapes and the order
- * of keys do not count, and a large value counts by its content, wherever it is stored. It must never change, because
- * stored entries have these keys.
+ * The text whose SHA-256 is the cache key of a call. Equal calls give the same text: whitespace, escapes and key order
+ * are ignored, and a large value is identified by its content, not its location. The format must never change, because
+ * stored entries use these keys.
  */
 export function callKeyText({ task, args, kwargs }: Call, version: string, isBinary = false): string {
   return [stringifyJson([task, version, ...(isBinary ? ['binary'] : [])]), ...[kwargs, ...args].map(comparable)].join(
@@ -28,7 +29,7 @@ function comparable(argument: JsonText): string {
     stringifyJson({ sha256: url.slice(-64), ...slice, ...(field && { field }) }),
   );
   const form = canonical(text);
-  // The count tells a large value from text that looks like its digest, and the length says where the argument ends.
+  // The count distinguishes a large value from text that looks like its digest. The length delimits the argument.
   return `${references.length} ${form.length} ${form}`;
 }
 
@@ -41,7 +42,7 @@ function canonical(text: JsonText): string {
   try {
     return canonicalJson(parsePythonJson(text, asWritten));
   } catch {
-    // It is nested deeper than the stack allows.
+    // The value is nested deeper than the stack allows.
     return text;
   }
 }

@@ -1,7 +1,8 @@
+// Finds the steps of a plan that a task's arguments come from. The cache key of a call depends on their results.
 import { namedValuesOf, stepAt, type Plan, type TaskStep } from '#core/canvas/plan.ts';
 import { inputSteps, madeOf } from '#core/canvas/read-values.ts';
 
-/** The elements whose values the calls of a task have as arguments. */
+/** The indexes of the elements whose values the task receives as arguments. */
 export function sourcesOf(plan: Plan, step: TaskStep): readonly number[] {
   const map = step.input.from === 'Item' ? stepAt(plan, step.input.map) : undefined;
   const isWritten = map?.kind === 'Map' && map.over.from !== 'Input';
@@ -9,9 +10,9 @@ export function sourcesOf(plan: Plan, step: TaskStep): readonly number[] {
   return [...input, ...namedValuesOf(step).map((each) => each.step)];
 }
 
-/** The tasks whose results make up those values. */
+/** The tasks whose results make up the arguments of `step`, including those nested in other elements. */
 export function sourceTasksOf(plan: Plan, step: TaskStep): readonly TaskStep[] {
-  // A set is also iterated over what is added meanwhile.
+  // Iterating over a Set also visits the entries that are added during the loop.
   const found = new Set(sourcesOf(plan, step));
   for (const index of found) for (const inner of madeOf(plan, stepAt(plan, index))) found.add(inner);
   return [...found].map((index) => stepAt(plan, index)).filter((each) => each.kind === 'Task');

@@ -1,3 +1,5 @@
+// Presents an entry of the result cache as a Kubernetes-style CacheEntry object with table columns, for the data API
+// and `kubectl get`.
 import { defined } from '#core/base/defined.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import { apiObject, type ApiObject } from '#core/queue-contents/api-object.ts';
@@ -9,7 +11,7 @@ import { imageText } from './entry-images.ts';
 
 export type ShownEntry = ApiObject<'CacheEntry'> & CacheEntryFields;
 
-/** The object for an entry. It shows neither the arguments nor the result. */
+/** Builds the API object for an entry. It exposes neither the arguments nor the result. */
 export function showEntry(entry: EntryFacts, namespace: string): ShownEntry {
   const { key, origin, storedAtMs, expiresAtMs, bytes, largeBytes } = entry;
   const { task, version, workflow } = origin;

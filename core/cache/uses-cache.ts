@@ -1,3 +1,4 @@
+// Finds the steps of a plan that use the result cache.
 import type { CachePolicy } from '#core/canvas/element.ts';
 import type { MapStep, Plan, TaskStep } from '#core/canvas/plan.ts';
 
@@ -10,14 +11,14 @@ export function usesCache(plan: Plan): boolean {
   return found;
 }
 
-/** A map with `chunk` or `batch` whose task has `cache`. Its results are kept item by item. */
+/** A map with `chunk` or `batch` whose task has `cache`. Its results are cached per item. */
 export interface CachedItems {
   readonly map: MapStep;
   readonly step: TaskStep;
   readonly policy: CachePolicy;
 }
 
-/** Undefined if the step of this index is no such map. */
+/** Returns undefined unless the step at `index` is such a map. */
 export function cachedItemsOf({ steps }: Plan, index: number): CachedItems | undefined {
   const map = steps[index];
   if (map?.kind !== 'Map' || map.chunk === undefined) return undefined;

@@ -1,10 +1,12 @@
+// Groups the tasks of a plan that are routed identically, so that callers can check one task per group instead of
+// thousands.
 import type { Plan, TaskStep } from './plan.ts';
 
 const known = new WeakMap<Plan, readonly number[]>();
 
 /**
- * For each step, the index of the first task that goes the same way: to the same queue with the same priority, its
- * retries too, and with or without the cache. -1 for a step that is no task. Of thousands of tasks that go the same way, a few stand for all.
+ * For each step, the index of the first task with the same name, role, queue, priority, retry queue and use of the
+ * cache. -1 for a step that is not a task.
  */
 export function alikeOf(plan: Plan): readonly number[] {
   const found = known.get(plan) ?? computeAlike(plan);

@@ -1,3 +1,5 @@
+// Serializes a task argument from a Workflow's spec, keeping references to the results of other steps separate so that
+// the engine can substitute them later.
 import { isRawNumber, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import {
   findNamedResults,
@@ -7,7 +9,7 @@ import {
 } from '#core/resources/named-result.ts';
 import type { ArgumentText } from './element.ts';
 
-/** The text of an argument, with a gap for each `{$result: name}` in it. */
+/** The JSON text of an argument. If it contains `{$result: name}`, a list of text fragments and references instead. */
 export function argumentText(value: unknown): ArgumentText {
   if (findNamedResults(value).length === 0) return stringifyJson(value);
   const parts: (string | ResultReference)[] = [];
@@ -41,7 +43,7 @@ function addObject(value: Readonly<Record<string, unknown>>, parts: (string | Re
   addText(Object.keys(value).length === 0 ? '{}' : '}', parts);
 }
 
-/** Neighbouring texts become one. */
+/** Appends text, merging it with a preceding text fragment. */
 function addText(text: JsonText | string, parts: (string | ResultReference)[]): void {
   const last = parts.at(-1);
   if (typeof last === 'string') parts[parts.length - 1] = last + text;

@@ -1,3 +1,5 @@
+// Finds the joins (lists of results that a later step consumes) whose exceeding the size limit is certain to fail the
+// run. The engine can abort such a list early, instead of running its remaining tasks, without changing the outcome.
 import { membersOf } from './members.ts';
 import { namedValuesOf, stepAt, type Plan, type PlanStep } from './plan.ts';
 import { takesInput, type PlannedJoin } from './joins.ts';
@@ -5,8 +7,8 @@ import { takesInput, type PlannedJoin } from './joins.ts';
 const known = new WeakMap<Plan, ReadonlyMap<number, PlannedJoin>>();
 
 /**
- * By task: a list that is certain to contain its result, and whose being too long is certain to fail the run. Such a list
- * may be given up early, and the run ends as it would have. No condition and no `onFailure: Continue` lies between.
+ * For each task, a join that certainly contains its result and certainly fails the run if it is too large: no condition
+ * and no `onFailure: Continue` lies between the list and its consumer.
  */
 export function certainJoinsOf(plan: Plan): ReadonlyMap<number, PlannedJoin> {
   const found = known.get(plan) ?? findJoins(plan);
@@ -24,7 +26,8 @@ function findJoins(plan: Plan): ReadonlyMap<number, PlannedJoin> {
     }
   }
   const joins = new Map<number, PlannedJoin>();
-  // An outer list has the lower index, and is the longer one. But a map may go over more than a message carries.
+  // Later entries win. An outer list has the lower index and is the larger one, but a list that one message must carry
+  // takes precedence, because the limit for a list that a map iterates over is higher.
   const inOrder = [...lists.values()].sort((a, b) => Number(a.isWhole) - Number(b.isWhole) || b.list - a.list);
   for (const join of inOrder) for (const task of tasksIn(plan, stepAt(plan, join.list))) joins.set(task, join);
   return joins;
@@ -52,11 +55,11 @@ function lastOf(plan: Plan, step: PlanStep): readonly PlanStep[] {
     .map((index) => stepAt(plan, index));
 }
 
-/** Whether the taker is certain to follow the list, and the failure of either ends the element that has them both. */
+/** Whether the consumer is certain to run after the list, and a failure of either ends their common ancestor. */
 function failsWith(plan: Plan, list: PlanStep, taker: PlanStep): boolean {
   const [ofList, ofTaker] = [outwardFrom(plan, list), outwardFrom(plan, taker)];
   const passesOn = ({ onFailure, role }: PlanStep): boolean => onFailure === 'Fail' && role === 'Member';
-  // A map around the taker may have no items.
+  // A map that encloses the consumer may have no items.
   const isReached = (step: PlanStep): boolean => step.when === undefined && (step.kind !== 'Map' || step === taker);
   return (
     ofList.every((step) => ofTaker.includes(step) || passesOn(step)) &&
@@ -73,7 +76,10 @@ function tasksIn(plan: Plan, list: PlanStep): readonly number[] {
   return members.flatMap((index) => certainTasks(plan, stepAt(plan, index), true));
 }
 
-/** The tasks whose results stay in the value of a step. `isSure`: no failure within it can turn that value into null. */
+/**
+ * The tasks whose results are certain to be in the value of a step. `isCertain`: no failure within the step can turn
+ * that value into null.
+ */
 function certainTasks(plan: Plan, step: PlanStep, isSure: boolean): readonly number[] {
   if (step.kind === 'Task') return [step.index];
   const staysSure = isSure && step.onFailure === 'Fail';

@@ -1,3 +1,5 @@
+// Compiles a normalised canvas (a tree of elements) into a plan: a flat list of steps, each with its index, parent and
+// input. The numbering must be deterministic, because task ids and the stored state of a run refer to steps by index.
 import { defined } from '#core/base/defined.ts';
 import { parseCondition } from '#core/expressions/condition.ts';
 import type { ResultReference } from '#core/resources/named-result.ts';
@@ -19,17 +21,19 @@ interface Place {
 
 const nothing: StepInput = { from: 'Nothing' };
 
-/** A plan in the making. A step gets its index before it is compiled, so indexes never depend on kinds. */
+/**
+ * A plan under construction. A step gets its index before it is compiled, so indexes never depend on the kind of step.
+ */
 interface Draft {
   readonly steps: (PlanStep | undefined)[];
   readonly names: Map<string, number>;
-  /** Names of steps whose values arguments or conditions use. */
+  /** The names of the steps whose values are used by arguments or conditions. */
   readonly referred: ReadonlySet<string>;
 }
 
 /**
- * Compiles a canvas to steps, each with its input. The same canvas always gives the same plan. A name may refer only to
- * a step that ends earlier. `parseWorkflowSpec` has refused all other names, and here they throw RangeError.
+ * Compiles a canvas into a plan. A name may only refer to a step that ends earlier. `parseWorkflowSpec` has already
+ * rejected other references, and here they throw RangeError.
  */
 export function planOf(canvas: Canvas): Plan {
   const draft: Draft = { steps: [], names: new Map(), referred: referredNames(canvas) };
@@ -102,7 +106,7 @@ function addMembers(draft: Draft, element: Element, place: Place, index: number)
   }
 }
 
-/** `place.path` is that of the list. */
+/** Adds the members of a group or chord header. `context.path` is the path of their list. */
 function addSideBySide(draft: Draft, all: readonly Element[], place: Place): SideBySide & { members: number[] } {
   const pathOf = (i: number): string => `${place.path}[${i}]`;
   const graph = memberGraphOf(all, draft.steps.length);
@@ -201,7 +205,7 @@ function addChain(draft: Draft, members: readonly Element[], place: Place, index
   return added;
 }
 
-/** Whether an element needs its input. An empty chain passes it on, and so does an element that is passed over. */
+/** Whether an element needs its input. An empty chain passes its input on, and so does an element that `when` skips. */
 function takesInput(element: Element): boolean {
   if (element.when !== undefined) return true;
   switch (element.kind) {

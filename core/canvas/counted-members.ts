@@ -1,3 +1,4 @@
+// Applies `maxFailures` to a compiled plan, by marking the members whose failures count towards that limit.
 import type { MaxFailures } from '#core/resources/max-failures.ts';
 import { sideBySideOf } from './members.ts';
 import type { Plan, PlanStep } from './plan.ts';
@@ -8,7 +9,7 @@ export function maxFailuresOf(step: PlanStep): MaxFailures | undefined {
 
 /**
  * Lets the members of elements with `maxFailures` fail as with `onFailure: Continue`, and marks them as counted. A
- * member that says `onFailure: Continue` itself may fail anyway, so it is not counted.
+ * member that sets `onFailure: Continue` itself may fail anyway, so it is not counted.
  */
 export function withCountedMembers(plan: Plan): Plan {
   const bounded = plan.steps.filter((step) => maxFailuresOf(step) !== undefined);

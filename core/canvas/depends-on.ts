@@ -1,3 +1,5 @@
+// Resolves `dependsOn` among the members of a group or chord header into a dependency graph (DAG) of step indexes, for
+// the plan compiler.
 import { parentsFirst } from '#core/base/parents-first.ts';
 import type { Element } from './element.ts';
 import { elementsIn } from './inner-elements.ts';
@@ -5,16 +7,19 @@ import type { StepInput } from './plan.ts';
 
 /** How the members of a group wait for each other. All numbers are indexes of steps. */
 export interface MemberGraph {
-  /** The names of the members and of everything within them. A member may name one that is written after it. */
+  /**
+   * The step index for each name of a member or of an element nested in one. A member may refer to one that is listed
+   * after it.
+   */
   readonly names: ReadonlyMap<string, number>;
-  /** For each member, in the written order, the members that it waits for. */
+  /** For each member, in the order of the spec, the members that it waits for. */
   readonly parents: readonly (readonly number[])[];
   readonly order: readonly number[];
 }
 
 /**
- * The graph of members whose steps are numbered from `first` on. Undefined if none has `dependsOn`. Throws RangeError
- * for an unknown name and for a cycle, which `parseWorkflowSpec` has refused.
+ * Builds the graph of members whose steps are numbered from `first`. Undefined if none has `dependsOn`. Throws
+ * RangeError for an unknown name or a cycle, which `parseWorkflowSpec` has already rejected.
  */
 export function memberGraphOf(members: readonly Element[], first: number): MemberGraph | undefined {
   if (members.every(({ dependsOn }) => dependsOn === undefined)) return undefined;
@@ -35,7 +40,7 @@ export function memberGraphOf(members: readonly Element[], first: number): Membe
   return { names, parents: parents.map(stepsAt), order: stepsAt(order.value) };
 }
 
-/** For each member, the positions of the members that it waits for. -1 stands for a name that none has. */
+/** For each member, the positions of the members that it waits for. -1 marks an unknown name. */
 export function parentsAmong(members: readonly Pick<Element, 'name' | 'dependsOn'>[]): readonly (readonly number[])[] {
   const byName = new Map(members.map(({ name }, at) => [name, at]));
   return members.map(({ dependsOn = [] }) => dependsOn.map((name) => byName.get(name) ?? -1));

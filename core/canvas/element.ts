@@ -1,20 +1,27 @@
+// The types of a normalised canvas: a tree of tasks, chains, groups, chords and maps with all defaults applied.
+// Workflow specs and canvases sent by Celery clients are both converted to this form, and then compiled into a plan.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { MaxFailures } from '#core/resources/max-failures.ts';
 import type { ResultReference } from '#core/resources/named-result.ts';
 import type { ByMember, SentMessage, SentRun } from './sent.ts';
 
-/** An argument as its author wrote it: JSON text, or text around the results of named steps. */
+/**
+ * An argument as its author wrote it: JSON text, or fragments of it with references to the results of named steps in
+ * between.
+ */
 export type ArgumentText = JsonText | readonly (string | ResultReference)[];
 
 export interface RetryPolicy {
   /** Further attempts after the first. */
   readonly maxRetries: number;
-  /** The wait before the first retry; each further one doubles it, up to `maxBackoffMs`. */
+  /** The delay before the first retry. It doubles with each further retry, up to `maxBackoffMs`. */
   readonly backoffMs: number;
   readonly maxBackoffMs: number;
-  /** Whether waits vary within their upper half, so that tasks that failed together do not return together. */
+  /**
+   * Whether delays are randomized within their upper half, so that tasks that failed together do not retry together.
+   */
   readonly jitter: boolean;
-  /** Exceptions to try again after, subclasses included: class names, with or without their module. Absent: all. */
+  /** The exceptions to retry, subclasses included: class names, with or without their module. Absent: all. */
   readonly for?: readonly string[];
   /** CEL over the error and the attempt; absent: true. */
   readonly when?: string;
@@ -24,7 +31,7 @@ export interface RetryPolicy {
   readonly onLost: 'Retry' | 'Fail';
 }
 
-/** When a task expires that no worker has begun: so long after it became due, or at a moment. Milliseconds. */
+/** When a task that has not started expires: a duration after it became due, or an absolute time. In milliseconds. */
 export type Expiry = { readonly afterMs: number } | { readonly atMs: number };
 
 /** Equal calls of a task with the same `version` share one result, for `ttlMs`. */
@@ -48,16 +55,16 @@ export interface TaskOptions {
   readonly retry?: RetryPolicy;
   readonly timeLimitMs?: number;
   readonly softTimeLimitMs?: number;
-  /** The longest time from when an attempt is due until a worker begins it. */
+  /** The maximum time between an attempt becoming due and a worker starting it. */
   readonly waitLimitMs?: number;
   readonly cache?: CachePolicy;
   /** The task gets the lists of other steps as iterators. */
   readonly stream?: true;
   /** Bytes and arrays in its result go to the value store in binary. */
   readonly binary?: true;
-  /** Read it with `sentMessageOf`, which also knows the members of maps. */
+  /** Message options from a Celery client. Read them with `sentMessageOf`, which also handles the members of maps. */
   readonly sent?: SentMessage;
-  /** Only within a folded map. */
+  /** The values that differ between members. Only within a map that a wide group was collapsed into. */
   readonly byMember?: ByMember;
 }
 
@@ -89,7 +96,7 @@ export interface ChainElement extends ElementPlace {
   readonly members: readonly Element[];
 }
 
-/** Of an element whose members run side by side. For a chord they are those of its header. */
+/** For elements whose members run in parallel. In a chord, these are the members of the header. */
 export interface FailureBound {
   /** Absent: all members run, and one failure fails the element. */
   readonly maxFailures?: MaxFailures;
@@ -106,7 +113,10 @@ export interface ChordElement extends ElementPlace, FailureBound {
   readonly body: Element;
 }
 
-/** Where the items of a map come from. `Input`: a list that only the run knows, which is the incoming value unless it is `named`. */
+/**
+ * Where the items of a map come from. `Input` is a list known only at run time: the incoming value, or the result that
+ * `named` refers to.
+ */
 export type MapSource<Named = ResultReference> =
   | { readonly from: 'List'; readonly items: readonly JsonText[] }
   | { readonly from: 'Range'; readonly start: number; readonly stop: number; readonly step: number }
@@ -120,27 +130,27 @@ export interface MapElement extends ElementPlace, FailureBound {
   readonly unpack: boolean;
   /** How many items one message has. Celery's built-in `celery.map` calls the task for each. Absent: one. */
   readonly chunk?: number;
-  /** How many items one call of `each` gets, as a list. Never beside `chunk`. */
+  /** How many items one call of `each` gets, as a list. Mutually exclusive with `chunk`. */
   readonly batch?: number;
-  /** The most members under way. */
+  /** The maximum number of members in progress at a time. */
   readonly maxParallel?: number;
   /**
-   * The map stands for a wide group that a Celery client sent. `over` only counts the members. Each gets the input of
-   * the map, as in a group, and its own arguments from `byMember`.
+   * Set if the map is a collapsed form of a wide group that a Celery client sent. `over` then only counts the members.
+   * Each gets the input of the map, as in a group, and its own arguments from `byMember`.
    */
   readonly isFolded?: true;
 }
 
-/** What a Workflow's author wrote, as a closed union. */
+/** A node of the canvas tree. */
 export type Element = TaskElement | ChainElement | GroupElement | ChordElement | MapElement;
 
 /** A whole run: its root element, and the tasks that run once after everything else has ended. */
 export interface Canvas {
   readonly root: Element;
   readonly finally: readonly TaskElement[];
-  /** Absent for a Workflow that somebody wrote. */
+  /** Only for a sent canvas. Absent for a Workflow that a user applied. */
   readonly sent?: SentRun;
 }
 
-/** All that runs of a canvas. */
+/** The executable part of a canvas. */
 export type Steps = Pick<Canvas, 'root' | 'finally'>;

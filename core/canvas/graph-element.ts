@@ -1,3 +1,5 @@
+// Converts a Workflow's spec into a tree for display, with a label and details for each element. The CLI and the
+// dashboard draw it, with or without the states of a run.
 import type { Element, MapSpec } from '#core/resources/element.ts';
 import { isNamedResult } from '#core/resources/named-result.ts';
 import { retryDefaults } from '#core/resources/retry-defaults.ts';
@@ -7,14 +9,14 @@ import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 
-/** What an element is to the one above it. */
+/** The role of an element within its parent. */
 export type GraphRole = 'member' | 'header' | 'body' | 'each' | 'link' | 'linkError' | 'finally';
 
 export type Bounds = Pick<MapSpec, 'batch' | 'chunk' | 'maxParallel' | 'maxFailures'>;
 
-/** An element of a canvas as people see it: in the tree of `check`, and with states while it runs. */
+/** An element of a canvas as it is displayed. */
 export interface GraphElement {
-  /** Where it stands in the object, such as `spec.chain[1].group[0]`. */
+  /** Its path in the Workflow, such as `spec.chain[1].group[0]`. */
   readonly path: string;
   readonly role: GraphRole;
   readonly kind: 'task' | 'chain' | 'group' | 'chord' | 'map';
@@ -24,11 +26,11 @@ export interface GraphElement {
   readonly name?: string;
   /** The names of the members of its group that it waits for. Never empty. */
   readonly dependsOn?: readonly string[];
-  /** Its members, or those of its header, may fail as long as status has no `TooManyFailures` for it. */
+  /** Set if its members, or those of its header, may fail as long as status reports no `TooManyFailures` for it. */
   readonly hasMaxFailures?: true;
   /** Present for a map, group or chord that has any of these fields. */
   readonly bounds?: Bounds;
-  /** How it runs, where it says: `queue=gpu`, `retry=3`. */
+  /** The options that the spec sets for it, such as `queue=gpu` or `retry=3`. */
   readonly details: readonly string[];
   readonly children: readonly GraphElement[];
 }
@@ -38,7 +40,7 @@ interface Place {
   readonly role: GraphRole;
 }
 
-/** The graph of a spec that `parseWorkflowSpec` took. */
+/** Builds the tree for a spec that `parseWorkflowSpec` has accepted. */
 export function graphOf(spec: WorkflowSpec): GraphElement {
   const root = shownElement(spec, { path: 'spec', role: 'member' });
   const last = (spec.finally ?? []).map((task, index) =>
@@ -47,7 +49,7 @@ export function graphOf(spec: WorkflowSpec): GraphElement {
   return { ...root, children: [...root.children, ...last] };
 }
 
-/** The elements by the numbers of their steps. A map with `task` stands twice, the second time for that task. */
+/** Lists the elements by step index. A map with `task` appears twice, the second time for that task. */
 export function numberedElements(element: GraphElement): readonly GraphElement[] {
   const hasOwnTask = element.kind === 'map' && element.children[0]?.role !== 'each';
   return [element, ...(hasOwnTask ? [element] : []), ...element.children.flatMap(numberedElements)];
@@ -87,7 +89,7 @@ function boundsOf({ map, chord, maxFailures = (map ?? chord)?.maxFailures }: Ele
   return Object.keys(bounds).length === 0 ? {} : { bounds };
 }
 
-/** The text of a map's items has its `chunk`. */
+/** Omits `chunk`, which the description of a map's items already includes. */
 function boundDetails({ bounds = {} }: Pick<GraphElement, 'bounds'>): readonly string[] {
   return Object.entries(bounds).flatMap(([key, value]) => (key === 'chunk' ? [] : [`${key}=${value}`]));
 }
@@ -153,7 +155,7 @@ function members(elements: readonly Element[], path: string, role: GraphRole): r
   return elements.map((element, index) => shownElement(element, { path: `${path}[${index}]`, role }));
 }
 
-/** What a row says of an element besides its state: `join (both) after users, orders  [queue=gpu]`. */
+/** The text of an element's row, without its state: `join (both) after users, orders [queue=gpu]`. */
 export function rowText({ role, label, name, dependsOn = [], details }: GraphElement): string {
   const prefix = role === 'member' || role === 'header' ? '' : `${role}: `;
   const called = name === undefined ? '' : ` (${name})`;

@@ -1,3 +1,4 @@
+// Helpers that traverse and transform the tree of a canvas without mutating it.
 import type { Element, TaskElement } from './element.ts';
 
 /** The element with each member and each handler replaced. */
@@ -26,7 +27,7 @@ export function withTasks(element: Element, change: (task: TaskElement) => TaskE
   return withInner(element.kind === 'Task' ? change(element) : element, (inner) => withTasks(inner, change));
 }
 
-/** An element and all within it, in the order of the plan. */
+/** An element and all its descendants, in the order of the plan. */
 export function elementsIn(element: Element, found: Element[] = []): readonly Element[] {
   found.push(element);
   for (const inner of membersOf(element)) elementsIn(inner, found);

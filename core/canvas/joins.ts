@@ -1,25 +1,33 @@
+// Finds the joins of a plan: the points where the engine collects several results into one list for a later step, such
+// as the body of a chord. Used to check such lists against their size limit.
 import { limits } from '#core/base/limits.ts';
 import { inputSteps, madeOf } from './read-values.ts';
 import { isOverInput, namedValuesOf, stepAt, type Plan, type PlanStep } from './plan.ts';
 
-/** A list that the engine makes of several results, for a later step. */
+/** A list that the engine builds from several results, for a later step. */
 export interface PlannedJoin {
-  /** The group or map whose value it is, the chord whose header it is, or the step that depends on its members. */
+  /**
+   * The index of the group or map whose value it is, the chord whose header it is, or the step that depends on its
+   * members.
+   */
   readonly list: number;
-  /** The step that gets it. */
+  /** The index of the step that consumes the list. */
   readonly taker: number;
-  /** One message has to carry all of it. Otherwise a map goes over it. */
+  /** True if one message must carry the entire list. False if a map iterates over it. */
   readonly isWhole: boolean;
 }
 
-/** The size up to which a list travels without a value store. */
+/** The maximum size of the list without a value store. */
 export function roomOf({ isWhole }: PlannedJoin, listBytes: number): number {
   return isWhole ? listBytes : limits.itemsBytes;
 }
 
 const known = new WeakMap<Plan, ReadonlyMap<number, PlannedJoin>>();
 
-/** By task: the list of which its result becomes a part. Of several, one that travels whole, and the last of these. */
+/**
+ * For each task, the join that its result becomes part of. Of several, the last one that a single message must carry is
+ * preferred.
+ */
 export function joinsOf(plan: Plan): ReadonlyMap<number, PlannedJoin> {
   const found = known.get(plan) ?? findJoins(plan);
   known.set(plan, found);
@@ -39,7 +47,10 @@ function findJoins(plan: Plan): ReadonlyMap<number, PlannedJoin> {
   return joins;
 }
 
-/** A list and no recursion: a long chain of conditional elements would be too deep. */
+/**
+ * Traces a consumer's inputs back to tasks. Iterative, because a long chain of conditional elements would overflow the
+ * stack.
+ */
 function follow(
   plan: Plan,
   { taker, isWhole }: { readonly taker: PlanStep; readonly isWhole: boolean },
@@ -67,7 +78,7 @@ function listOf({ kind, index }: PlanStep): number | undefined {
 function takenBy(plan: Plan, step: PlanStep, seen: Set<number>): readonly Reached[] {
   const { input } = step;
   const named = namedValuesOf(step).map((each): Reached => [each.step, undefined]);
-  // A wide body would otherwise go through a wide header for each of its tasks.
+  // Visit each chord header once. Otherwise every task of a wide body would traverse the entire header.
   if (!takesInput(step) || input.from === 'Item' || (input.from === 'Header' && !isNew(seen, -1 - input.chord)))
     return named;
   const list = input.from === 'Header' ? input.chord : input.from === 'Steps' ? step.index : undefined;
@@ -78,7 +89,10 @@ export function takesInput(step: PlanStep): boolean {
   return step.kind === 'Task' ? !step.immutable : step.kind === 'Map' && isOverInput(step.over);
 }
 
-/** Whether the list exists once for each result of the task. Not so if a step within a map only hands that result on. */
+/**
+ * Whether the list exists once for each result of the task. It does not if a step inside a map only passes that result
+ * on.
+ */
 function isInReach(plan: Plan, { map }: PlanStep, list: number): boolean {
   return map === stepAt(plan, list).map || (map !== -1 && isInReach(plan, stepAt(plan, map), list));
 }

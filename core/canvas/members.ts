@@ -1,3 +1,4 @@
+// Queries about the structure of a plan: the members of a step, and whether a step is a callback or errback.
 import { stepAt, type Plan, type PlanStep, type TaskStep } from './plan.ts';
 
 /** The direct members of an element: a chord's header before its body; for a map, what runs for each item. */
@@ -14,7 +15,7 @@ export function membersOf(step: PlanStep): readonly number[] {
   }
 }
 
-/** The members that run side by side, which `maxFailures` counts: all but the body of a chord. */
+/** The members that run in parallel, which `maxFailures` counts: all but the body of a chord. */
 export function sideBySideOf(step: PlanStep): readonly number[] {
   return step.kind === 'Chord' ? step.header : membersOf(step);
 }
@@ -27,7 +28,7 @@ export function isHandler(plan: Plan, { index, role, parent }: PlanStep): boolea
   return index >= (links[0] ?? linkErrors[0] ?? Infinity);
 }
 
-/** Whether a task is a whole errback without handlers of its own. No step depends on how such a task ends. */
+/** Whether a task is an entire errback with no handlers of its own. No step depends on the outcome of such a task. */
 export function isLoneErrback({ input, parent, links, linkErrors }: TaskStep): boolean {
   return input.from === 'Failure' && input.step === parent && links.length + linkErrors.length === 0;
 }

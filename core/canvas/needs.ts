@@ -1,3 +1,4 @@
+// Computes which steps of a plan must end before a given step can begin.
 import { isHandler } from './members.ts';
 import { stepAt, type Plan, type PlanStep } from './plan.ts';
 
@@ -23,7 +24,7 @@ function needsOfMembers({ steps }: Plan): ReadonlyMap<number, readonly number[]>
   return needs;
 }
 
-/** The map outside of all maps that contains a step, or else the step itself. */
+/** The outermost map that contains a step, or the step itself if it is not inside a map. */
 export function outermostOf(plan: Plan, step: PlanStep): PlanStep {
   return step.map === -1 ? step : outermostOf(plan, stepAt(plan, step.map));
 }

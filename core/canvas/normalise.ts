@@ -1,3 +1,5 @@
+// Converts a validated Workflow spec into the `Canvas` tree that the plan compiler takes. Defaults are applied here,
+// and never written to the stored spec.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { msOf } from '#core/base/iso-date.ts';
@@ -22,7 +24,7 @@ import type {
 
 const noKwargs = '{}' as JsonText;
 
-/** Turns a parsed spec into a closed union and applies defaults. These belong to the plan, never to the stored spec. */
+/** Gives each element an explicit `kind`, parses durations and times, and applies defaults. */
 export function normalise(spec: WorkflowSpec): Canvas {
   return { root: elementOf(spec), finally: (spec.finally ?? []).map(taskOf) };
 }
@@ -125,7 +127,7 @@ function expiryOf(text: string): Expiry {
   return afterMs === undefined ? { atMs: msOf(text) } : { afterMs };
 }
 
-/** A policy with its defaults. */
+/** Converts the `retry` field of a spec, applying its defaults. */
 export function retryOf(retry: NonNullable<Signature['retry']>): RetryPolicy {
   const { maxRetries, backoff, maxBackoff, jitter, for: exceptions, when, escalateTo, onLost } = retry;
   return {

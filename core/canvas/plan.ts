@@ -1,3 +1,5 @@
+// The types of a plan, and accessors for it. A plan is a canvas compiled into a flat, immutable list of steps that
+// refer to each other by index. The engine executes it, and stores the state of a run separately.
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { ResultExpiry } from '#core/celery/result-expiry.ts';
@@ -7,18 +9,22 @@ import type { FailureBound, MapSource, TaskOptions } from './element.ts';
 import { memberMessage, type SentMessage, type SentRun, type TemplateCaller } from './sent.ts';
 
 /**
- * The version of the rules by which plans are made from canvases. It is stored in the head of every run, and an
- * operator that does not know a run's version leaves the run alone. Raise it when the same canvas would be numbered or
- * connected in another way. Senders that write the indexes of worker-driven steps would then disagree with the plan.
+ * The version of the rules that compile canvases into plans. It is stored in the head of every run, and an operator
+ * does not touch a run whose version it does not know. Raise it when the same canvas would be numbered or connected
+ * differently. Clients that write the step indexes of worker-driven runs would then disagree with the plan.
  */
 export const planVersion = 2;
 
-/** `Member` takes part in the canvas; the others are called when something has ended. A step within a handler has the handler's role. */
+/**
+ * `Member` is a regular step. The others are handlers, which run when something has ended. A step inside a handler has
+ * the handler's role.
+ */
 export type StepRole = 'Member' | 'Link' | 'LinkError' | 'Finally';
 
 /**
  * Where a step's input comes from: nowhere, the value of a step, the list of the results of several steps or of a
- * chord's header, or the items of a map, one for each member. `Failure` is no value: the first tasks of an errback are told how that step failed.
+ * chord's header, or one item of a map for each member. `Failure` is not a value: the first tasks of an errback receive
+ * the failure of that step.
  */
 export type StepInput =
   | { readonly from: 'Nothing' }
@@ -33,7 +39,7 @@ export interface NamedValue extends Pick<ResultReference, 'field'> {
   readonly step: number;
 }
 
-/** An argument: text, or text around the values of steps. */
+/** An argument: JSON text, or fragments of it with references to the values of steps in between. */
 export type Argument = JsonText | readonly (string | NamedValue)[];
 
 /** A condition, and the steps to which its names refer. */
@@ -45,7 +51,7 @@ export interface StepCondition {
 interface StepPlace {
   /** Pre-order index in the canvas as its author wrote it: element, children, link, linkError; `finally` last. */
   readonly index: number;
-  /** The place in the spec, such as `spec.chain[1].group[0]`. */
+  /** The path in the spec, such as `spec.chain[1].group[0]`. */
   readonly path: string;
   readonly role: StepRole;
   /** The composite it is a member of, or the element it is a handler of; -1 for the root and for `finally`. */
@@ -55,7 +61,10 @@ interface StepPlace {
   readonly input: StepInput;
   readonly links: readonly number[];
   readonly linkErrors: readonly number[];
-  /** Whether anything asks for this step's value: a mutable successor, a list, a callback, a name, the final result. */
+  /**
+   * Whether anything uses this step's value: a mutable successor, a list, a callback, a reference by name, or the final
+   * result.
+   */
   readonly valueWanted: boolean;
   readonly name?: string;
   readonly when?: StepCondition;
@@ -72,7 +81,7 @@ export interface TaskStep extends StepPlace, TaskOptions {
   readonly args: readonly Argument[];
   readonly kwargs: Argument;
   readonly immutable: boolean;
-  /** For the task of a map with `batch`: the most items of one call. */
+  /** For the task of a map with `batch`: the maximum number of items in one call. */
   readonly batch?: number;
 }
 
@@ -81,9 +90,9 @@ export interface ChainStep extends StepPlace {
   readonly members: readonly number[];
 }
 
-/** An element whose members run side by side. */
+/** An element whose members run in parallel. */
 export interface SideBySide extends FailureBound {
-  /** Present if some of these members have `dependsOn`: all of them, each after those that it waits for. */
+  /** Present if any of these members has `dependsOn`: all members, in topological order. */
   readonly order?: readonly number[];
 }
 
@@ -106,7 +115,7 @@ export interface MapStep extends StepPlace, FailureBound {
   readonly width: number;
   readonly over: MapSource<NamedValue>;
   readonly unpack: boolean;
-  /** The items of one member, by `chunk` or `batch`. Its result is then a list. Absent: one. */
+  /** The number of items per member, from `chunk` or `batch`. A member's result is then a list. Absent: one. */
   readonly chunk?: number;
   readonly maxParallel?: number;
 }
@@ -119,29 +128,29 @@ export interface Plan {
   readonly finally: readonly number[];
   /** Steps by the names that their author gave. */
   readonly names: ReadonlyMap<string, number>;
-  /** Some step has `maxFailures`. Without it, nobody needs to count failed members. */
+  /** Set if any step has `maxFailures`. Otherwise failed members need not be counted. */
   readonly hasFailureBounds?: true;
-  /** Absent for a Workflow that somebody wrote. */
+  /** Only for a sent canvas. Absent for a Workflow that a user applied. */
   readonly sent?: SentRun;
-  /** Present in place of `sent` if a client called the Workflow's template. */
+  /** Present instead of `sent` if a client called the Workflow's template. */
   readonly caller?: TemplateCaller;
-  /** How long the client's app keeps results, for those that the engine stores. Absent: as Celery does by default. */
+  /** The client app's result expiry, applied to the results that the engine stores. Absent: Celery's default. */
   readonly resultExpiry?: ResultExpiry;
 }
 
-/** Throws RangeError for a number that the plan has no step for. */
+/** Throws RangeError if the plan has no step at `index`. */
 export function stepAt(plan: Plan, index: number): PlanStep {
   const step = plan.steps[index];
   if (step === undefined) throw new RangeError(`the plan has ${plan.steps.length} steps and none of index ${index}`);
   return step;
 }
 
-/** Whether a map goes over the value that comes in. */
+/** Whether a map iterates over its incoming value. */
 export function isOverInput(over: MapSource<unknown>): boolean {
   return over.from === 'Input' && over.named === undefined;
 }
 
-/** The result that a map goes over in place of its input. */
+/** The named result that a map iterates over instead of its input. */
 export function namedListOf({ over }: MapStep): NamedValue | undefined {
   return over.from === 'Input' ? over.named : undefined;
 }
@@ -152,7 +161,7 @@ export function listInputOf(map: MapStep): StepInput {
   return named === undefined ? map.input : { from: 'Step', step: named.step };
 }
 
-/** What each `$result` of a step stands for. */
+/** The values that the `$result` references of a step refer to. */
 export function namedValuesOf(step: PlanStep): readonly NamedValue[] {
   if (step.kind === 'Map') return [namedListOf(step)].filter((named) => named !== undefined);
   return (step.kind === 'Task' ? [...step.args, step.kwargs] : []).flatMap((argument) =>
@@ -160,7 +169,7 @@ export function namedValuesOf(step: PlanStep): readonly NamedValue[] {
   );
 }
 
-/** What the client said about the message of one member of a step. Undefined where it said nothing. */
+/** The message options that the client set for one member of a step. Undefined if it set none. */
 export function sentMessageOf(
   plan: Plan,
   at: { readonly step: number; readonly member: number },
@@ -170,7 +179,7 @@ export function sentMessageOf(
   return step.byMember === undefined ? step.sent : memberMessage(step.sent, step.byMember, at.member);
 }
 
-/** The arguments that one member of a step has beside its input. */
+/** The arguments that one member of a step has in addition to its input. */
 export function ownArgumentsOf(
   { args, kwargs, byMember }: TaskStep,
   member: number,

@@ -1,3 +1,6 @@
+// Analyses the data flow of a plan to find the tasks whose results the operator itself must read, to evaluate a
+// condition or to split them into the items of a map. Other results can be passed on by reference. Also finds the tasks
+// that make up the final result.
 import { membersOf } from './members.ts';
 import { listInputOf, stepAt, type MapStep, type Plan, type PlanStep, type StepInput } from './plan.ts';
 
@@ -10,19 +13,18 @@ interface ReadTasks {
 const known = new WeakMap<Plan, ReadTasks>();
 
 /**
- * The tasks whose results the operator itself has to read: a condition looks at them, or a map needs the items in them.
- * Such a result cannot be handed on as a reference.
+ * The tasks whose results a condition reads, or whose items a map needs. Such a result cannot be passed as a reference.
  */
 export function tasksReadHere(plan: Plan): ReadonlySet<number> {
   return readTasks(plan).all;
 }
 
-/** Those of them whose results the operator takes apart, whatever their size. */
+/** The tasks whose results the operator splits into items, whatever their size. */
 export function tasksSplitHere(plan: Plan): ReadonlySet<number> {
   return readTasks(plan).split;
 }
 
-/** Those of them that a condition looks at. */
+/** The tasks whose results a condition reads. */
 export function tasksReadByConditions(plan: Plan): ReadonlySet<number> {
   return readTasks(plan).byConditions;
 }
@@ -37,7 +39,7 @@ const knownFinal = new WeakMap<Plan, FinalTasks>();
 
 export interface FinalTasks {
   readonly steps: ReadonlySet<number>;
-  /** How many results they have together, as far as the plan says. */
+  /** Their total number of results, as far as the plan determines it. */
   readonly count: number;
 }
 
@@ -72,7 +74,9 @@ function findTasks(plan: Plan): ReadTasks {
   return { all: new Set([...byConditions, ...split, ...chunks]), split, byConditions };
 }
 
-/** All steps that can be reached. A list and no recursion: a long chain of conditional elements would be too deep. */
+/**
+ * All steps reachable from `from`. Iterative, because a long chain of conditional elements would overflow the stack.
+ */
 function reached(
   plan: Plan,
   from: readonly number[],
@@ -96,7 +100,7 @@ function readByCondition(plan: Plan, { when, input }: PlanStep): readonly number
   ];
 }
 
-/** The steps whose values must be taken apart for this one. */
+/** The steps whose values must be split into items for this step. */
 function valuesSplitBy(plan: Plan, step: PlanStep): readonly number[] {
   if (step.kind !== 'Map' || step.over.from !== 'Input') return [];
   const { named } = step.over;
@@ -107,8 +111,8 @@ function valuesSplitBy(plan: Plan, step: PlanStep): readonly number[] {
 type Split = readonly [step: number, levels: number];
 
 /**
- * The tasks whose values a map has to split. The engine itself makes the list of a group, so there it need not look into
- * the items, unless the map unpacks them or a map within it splits them.
+ * The tasks whose values a map has to split. The engine builds the list of a group itself, so it need not parse those
+ * items, unless the map unpacks them or a nested map splits them.
  */
 function splitFor(plan: Plan, map: MapStep): readonly number[] {
   const tasks: number[] = [];
@@ -137,7 +141,10 @@ function splitInput(plan: Plan, input: StepInput, levels: number): readonly Spli
   return isOverInput ? splitInput(plan, listInputOf(map), levels + 1) : [];
 }
 
-/** What is split of the steps from whose values the engine makes a list. */
+/**
+ * The splits for steps whose values the engine collects into a list: one level fewer, because that list needs no
+ * parsing.
+ */
 function splitItems(steps: readonly number[], levels: number): readonly Split[] {
   return levels > 1 ? steps.map((step) => [step, levels - 1]) : [];
 }
@@ -153,7 +160,7 @@ export function madeOf(plan: Plan, step: PlanStep): readonly number[] {
   return [...parts, ...(mayPassOn(step) ? inputSteps(plan, step.input) : [])];
 }
 
-/** An element that is passed over hands on what comes in, and so does a chain without members. */
+/** An element that `when` skips passes its input on, and so does an empty chain. */
 function mayPassOn(step: PlanStep): boolean {
   return step.when !== undefined || (step.kind === 'Chain' && step.members.length === 0);
 }

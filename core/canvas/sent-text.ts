@@ -1,3 +1,5 @@
+// Serializes a canvas that a Celery client sent for storage, and reads it back. The format is versioned, so that an
+// older operator rejects a canvas that it cannot run.
 import { isParseable } from '#core/base/count-values.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { countsItems } from '#core/resources/max-failures.ts';
@@ -5,12 +7,12 @@ import { storedCanvasSchema } from '#core/resources/stored-canvas.ts';
 import type { Canvas, Element } from './element.ts';
 import { elementsIn } from './inner-elements.ts';
 
-/** Raise it when an older operator would misread the text, or would show the canvas as another spec. */
+/** Raise it when an older operator would misread the text, or would display the canvas as a different spec. */
 const newestFormat = 2;
 
 /** The stored form of a canvas that a Celery client sent. */
 export function encodeSentCanvas({ root, finally: last, sent }: Canvas): string {
-  // An older operator can run a canvas that has nothing new.
+  // Use format 1 where possible, so that an older operator can still run the canvas.
   if (last.length === 0 && !elementsIn(root).some(needsSecondFormat)) return JSON.stringify({ format: 1, root, sent });
   return JSON.stringify({ format: newestFormat, root, finally: last, sent });
 }
@@ -20,7 +22,10 @@ function needsSecondFormat(element: Element): boolean {
   return element.kind === 'Task' && (element.retry !== undefined || element.cache?.sameImage === true);
 }
 
-/** Inverse of `encodeSentCanvas`. Never throws. The error is a clause about the text. */
+/**
+ * Inverse of `encodeSentCanvas`. Never throws. The error is a clause such as "is damaged", for the caller to add a
+ * subject to.
+ */
 export function decodeSentCanvas(text: string): Result<Canvas, string> {
   if (!isParseable(text)) return fail('is damaged');
   try {

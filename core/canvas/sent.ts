@@ -1,9 +1,11 @@
+// Types for the options of a canvas that a Celery client sent, such as task ids and custom headers. A Workflow's spec
+// has no fields for them, so they are attached to the canvas and its plan instead.
 import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 
-/** What a Celery client said about the message of one task. A Workflow's spec cannot say it. */
+/** The options that a Celery client set for the message of one task. */
 export interface SentMessage {
-  /** The `task_id` that the client gave. It is the id of the first attempt. */
+  /** The client id (`task_id`). The first attempt uses it. */
   readonly id?: string;
   /** The `root_id` and `parent_id` in the options of the signature. */
   readonly rootId?: string;
@@ -19,17 +21,17 @@ export interface SentMessage {
   readonly inPlaceOf?: BodyCall;
 }
 
-/** A task of a chord's body. When the header fails, Celery tells errbacks about this call and not about the failed one. */
+/** A task of a chord's body. When the header fails, Celery passes errbacks this call instead of the one that failed. */
 export interface BodyCall {
   readonly id?: string;
   readonly task: string;
   readonly args: readonly JsonText[];
   readonly kwargs: JsonText;
-  /** Whether the errback gets a ChordError around the exception. Those of a body that is a group do not. */
+  /** Whether the exception is wrapped in a ChordError for the errback. It is not if the body is a group. */
   readonly asChordError: boolean;
 }
 
-/** What holds for a whole canvas that a Celery client sent. */
+/** The options that apply to an entire sent canvas. */
 export interface SentRun {
   /** The id of the message that carried the canvas. */
   readonly id: string;
@@ -42,15 +44,17 @@ export interface SentRun {
   readonly asCelery?: true;
 }
 
-/** A Celery client that called a template by its name. It gives no ids, so the run is otherwise like any Workflow's. */
+/**
+ * A Celery client that called a template by name. It sets no ids, so the run is otherwise like that of any Workflow.
+ */
 export type TemplateCaller = Pick<SentRun, 'headers'>;
 
 /**
- * What differs among the members of a folded group, for one task of its `each`. Every list has one entry for each member,
- * and null stands for none. A list replaces the task's own field, or its own header of that name.
+ * The per-member values for one task of a group that was collapsed into a map. Every list has one entry per member,
+ * with null for none. A list overrides the task's field or header of that name.
  */
 export interface ByMember {
-  /** Each entry is the text of a list. */
+  /** Each entry is the JSON text of a list. */
   readonly args?: readonly JsonText[];
   readonly kwargs?: readonly JsonText[];
   readonly ids?: readonly (string | null)[];
@@ -59,7 +63,7 @@ export interface ByMember {
   readonly headers?: Readonly<Record<string, readonly (JsonText | null)[]>>;
 }
 
-/** What the client said about the message of one member, given what all members share. */
+/** Merges the message options that all members share with those of one member. */
 export function memberMessage(shared: SentMessage | undefined, by: ByMember, member: number): SentMessage | undefined {
   if ((by.ids ?? by.rootIds ?? by.parentIds ?? by.headers) === undefined) return shared;
   const [id, rootId, parentId] = [by.ids, by.rootIds, by.parentIds].map((list) => list?.[member] ?? undefined);

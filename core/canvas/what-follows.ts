@@ -1,9 +1,13 @@
+// Derives from a plan what Celery would embed in the message of a task: the rest of its chain, its callbacks, and
+// whether it is in a chord.
 import { isHandler } from './members.ts';
 import { stepAt, type Plan, type PlanStep } from './plan.ts';
 
-/** What Celery would put into the message of a task: the rest of its chain, its callbacks, and its chord. */
+/** The steps that follow a task, by index. */
 export interface WhatFollows {
-  /** The elements that come after the task, also in the chains around its own. The end of a group's member ends the list. */
+  /**
+   * The elements after the task, including those in enclosing chains. The list stops at the end of a group's member.
+   */
   readonly rest: readonly number[];
   /** The callbacks that get the task's value. */
   readonly links: readonly number[];
@@ -26,7 +30,7 @@ export function whatFollows(plan: Plan, task: PlanStep): WhatFollows {
   return { rest, links, laterLinks, isInChord: false };
 }
 
-/** The composite that an element is a member of. A handler is no member of its element. */
+/** The composite that an element is a member of. A handler is not a member of its element. */
 function outerOf(plan: Plan, step: PlanStep): PlanStep | undefined {
   return step.parent === -1 || isHandler(plan, step) ? undefined : stepAt(plan, step.parent);
 }
@@ -35,9 +39,12 @@ function membersAfter(members: readonly number[], { index }: PlanStep): readonly
   return members.slice(members.indexOf(index) + 1);
 }
 
-/** Celery makes a chord of a group that has a step after it. The items of a chunk run in one task of Celery's own. */
+/**
+ * Whether Celery would treat this element as a chord header, as it does for a group that has a step after it. The items
+ * of a chunk run inside one built-in Celery task instead.
+ */
 function isJoined(plan: Plan, sideBySide: PlanStep): boolean {
-  // Entries that a member added would also reach the members that wait for it.
+  // With `dependsOn`, entries that a member added to the chord would also reach the members that wait for it.
   if ('order' in sideBySide) return false;
   if (sideBySide.kind === 'Chord') return true;
   if (sideBySide.kind === 'Map' && sideBySide.chunk !== undefined) return false;

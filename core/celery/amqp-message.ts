@@ -1,3 +1,5 @@
+// Converts task messages between Celery's two wire formats: the JSON envelope that it stores in a Redis list, and the
+// AMQP message that it sends to RabbitMQ. The rest of Arpeggio works with the Redis form.
 import { objectOf, stringOf, type Fields } from '../base/json-fields.ts';
 import { parseJson, stringifyJson } from '../base/json-text.ts';
 import { parsePythonJson } from '../base/python-json.ts';
@@ -15,7 +17,7 @@ export interface AmqpMessage {
   readonly priority?: number | undefined;
   readonly correlationId?: string | undefined;
   readonly replyTo?: string | undefined;
-  /** After so many milliseconds, as digits, the broker drops the message. */
+  /** The time to live in milliseconds, as a decimal string. The broker drops the message after it. */
   readonly expiration?: string | undefined;
 }
 
@@ -49,11 +51,12 @@ export function amqpFromText(text: string): AmqpMessage | undefined {
 }
 
 /**
- * Converts a message from RabbitMQ to the text that Celery would put into a Redis list. `priority` keeps its number, and
- * with it RabbitMQ's direction.
+ * Converts a message from RabbitMQ to the text that Celery would put into a Redis list. `priority` keeps its number, so
+ * higher still means more urgent.
  */
 export function textFromAmqp(message: AmqpMessage, { exchange, routingKey }: AmqpRoute): string {
-  // A message that was returned after a loss says so in this header, and on Redis also in `delivery_info`.
+  // A message that was requeued after its worker was lost has this header. On Redis the flag is also in
+  // `delivery_info`.
   const redelivered = message.headers['redelivered'] === true ? { redelivered: true } : {};
   return stringifyJson({
     body: message.body,
@@ -73,19 +76,19 @@ export function textFromAmqp(message: AmqpMessage, { exchange, routingKey }: Amq
   });
 }
 
-/** The key of a message that was sent with a `countdown` to a quorum queue begins with the delay, in bits. */
+/** The routing key of a message that was sent to a quorum queue with a `countdown` begins with the delay in binary. */
 const delayOf = /^(?:[01]\.){28}/;
 
 /** Headers that RabbitMQ adds. It would mistake them for its own if the message were sent again. */
 const brokerHeader = /^x-(death|delivery-count|acquired-count|(first|last)-death-\w+|opt-.*)$/;
 
 /**
- * Marks a message that a worker sent anew instead of returning it. It stands for RabbitMQ's flag `redelivered`, and is no
- * part of the message's text.
+ * Marks a message that a worker republished instead of requeuing it. It replaces RabbitMQ's `redelivered` flag, and
+ * `textFromAmqp` strips it.
  */
 export const sentAnewHeader = 'arpeggio_sent_anew';
 
-/** The text of a message from `textFromAmqp`, for sending it anew. */
+/** Adds `republishedHeader` to the text of a message from `textFromAmqp`. */
 export function markedAsSentAnew(text: string): string {
   return text.replace(
     /"headers":\{(?=(.))/,
@@ -109,7 +112,8 @@ function parsed(text: string): unknown {
     try {
       return parse(text);
     } catch {
-      // Only the second parser knows the words NaN and Infinity, only the first one keeps digits.
+      // Try the next parser: only the first preserves the text of numbers, and only the second accepts NaN and
+      // Infinity.
     }
   }
   return undefined;

@@ -1,3 +1,5 @@
+// Base64 encoding and decoding for the bodies of Celery messages, using only `btoa` and `atob`.
+
 /**
  * Characters outside ASCII are written as JSON escapes, as Python's encoder does. The text is then identical in UTF-8
  * and Latin-1, which is what `btoa` needs.
@@ -17,7 +19,7 @@ export function decodeBase64(encoded: string): string | undefined {
   } catch {
     return undefined;
   }
-  // Not `beyondAscii`: `test` with the flag g would begin where its last match ended.
+  // Does not use `nonAscii`: `test` on a pattern with the g flag would start where its last match ended.
   if (!/[^\0-\x7f]/.test(binary)) return binary;
   const bytes = Uint8Array.from(binary, (char) => char.charCodeAt(0));
   try {
@@ -27,7 +29,7 @@ export function decodeBase64(encoded: string): string | undefined {
   }
 }
 
-/** A call takes only so many arguments. */
+/** Bytes are converted in chunks, because the number of arguments of a function call is limited. */
 const BYTES_A_CALL = 8_192;
 
 export function encodeBytes(bytes: Uint8Array): string {

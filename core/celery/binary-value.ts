@@ -1,26 +1,26 @@
 import { stringifyJson, type JsonText } from '../base/json-text.ts';
 
 /*
- * The result of a step with `binary` is one object of the value store, under an ordinary reference. The object is a
- * safetensors file, so that a client can read it without Arpeggio:
+ * Encodes and decodes the result of a step with `binary`. It is one object in the value store, passed by an ordinary
+ * reference. The object is a safetensors file, so that a client can read it without Arpeggio:
  *
- * - 8 bytes, little-endian: the length of the header. They end in zeros, which no JSON has.
- * - The header, JSON. Each tensor has an entry under its number. `__metadata__.value` is the JSON of the result, in
- *   which an object with the key `__metadata__.key` stands for each tensor. No other object there has this key.
+ * - 8 bytes, little-endian: the length of the header. They end in zero bytes, which JSON never contains.
+ * - The header, as JSON. Each tensor has an entry under its number. `__metadata__.value` is the JSON of the result, in
+ *   which each tensor is replaced by an object with the key `__metadata__.key`. No other object there has this key.
  * - The tensors, little-endian and in row-major order. Those with the widest items come first, so all are aligned.
  *
- * `python/arpeggio_launcher/large_values/binary.py` writes and reads the same.
+ * `python/arpeggio_launcher/large_values/binary.py` implements the same format.
  */
 
 /**
- * Header of a message: bytes and arrays in the task's result go to the value store in binary. It is `{"isList": BOOLEAN}`,
- * with the meaning that this key has in `join-header.ts`.
+ * Message header: bytes and arrays in the task's result go to the value store in binary. Its value is `{"isList":
+ * BOOLEAN}`, with the same meaning as in `join-header.ts`.
  */
 export const binaryHeader = 'arpeggio_binary';
 
 export const usualTensorKey = '$tensor';
 
-/** The types of safetensors that both runtimes know, with the bytes of an item. */
+/** The safetensors types that both runtimes support, with the size of one item in bytes. */
 export const itemBytes = {
   ...{ BOOL: 1, U8: 1, I8: 1, U16: 2, I16: 2, F16: 2 },
   ...{ U32: 4, I32: 4, F32: 4, U64: 8, I64: 8, F64: 8 },
@@ -34,11 +34,15 @@ export interface Tensor {
   readonly data: Uint8Array;
 }
 
-/** What stands for a tensor in the JSON of the result, beside the key whose value is the tensor's name. */
+/**
+ * The fields of the object that replaces a tensor in the JSON of the result, besides the key that holds the tensor's
+ * name.
+ */
 export interface Placeholder {
   /**
-   * Absent for an array of numbers. Otherwise the tensor is bytes. `bytes`, `bytearray`, `Buffer`, `ArrayBuffer`,
-   * `DataView` and `Uint8ClampedArray` say what held them. `numpy` is an array of a type that safetensors lacks.
+   * Absent for an array of numbers. Otherwise the tensor is raw bytes, and this is their original type: `bytes`,
+   * `bytearray`, `Buffer`, `ArrayBuffer`, `DataView`, `Uint8ClampedArray`, or `numpy` for an array of a type that
+   * safetensors lacks.
    */
   readonly as?: string;
   /** With `numpy`: the type as the format `.npy` describes it. The placeholder then also has `shape`. */
@@ -48,7 +52,7 @@ export interface Placeholder {
 export interface BinaryValue {
   readonly valueText: JsonText;
   readonly key: string;
-  /** The name of each is its index. */
+  /** Each tensor's name is its index. */
   readonly tensors: readonly Tensor[];
 }
 
@@ -63,7 +67,7 @@ export function isBinaryValue(content: Uint8Array): boolean {
   return content.length > lengthBytes && content[lengthBytes - 1] === 0;
 }
 
-/** A key for the placeholders of this text that none of its own objects has. The same text always gets the same. */
+/** Chooses a placeholder key that does not occur in `text`. The same text always gets the same key. */
 export function freeTensorKey(text: string): string {
   let key = usualTensorKey;
   for (let tries = 1; text.includes(`"${key}"`); tries += 1) key = `${usualTensorKey}${tries}`;
@@ -91,7 +95,7 @@ export function decodeBinaryValue(content: Uint8Array): BinaryValue {
   const header = JSON.parse(new TextDecoder().decode(content.subarray(lengthBytes, start))) as Record<string, unknown>;
   const { __metadata__: metadata, ...entries } = header;
   const { key, value } = metadata as { readonly key: string; readonly value: JsonText };
-  // An object lists keys that are numbers in ascending order.
+  // JavaScript iterates over integer keys in ascending order.
   const tensors = (Object.values(entries) as Entry[]).map(({ dtype, shape, data_offsets: [from, to] }) => ({
     ...{ dtype, shape },
     data: content.subarray(start + from, start + to),

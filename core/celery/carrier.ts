@@ -1,3 +1,6 @@
+// Encodes and decodes carriers: messages that make an unmodified Celery worker call the errbacks of a failed task. A
+// carrier is a call of the built-in `celery.chord_unlock` on a chord whose only member is that task, so Celery calls
+// the errbacks with a real request and exception.
 import { elements, entries } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { ok, type Result } from '../base/result.ts';
@@ -14,12 +17,12 @@ import {
 } from './signature.ts';
 import type { Signature } from './signature.ts';
 
-/** Celery's built-in task through which an unmodified worker calls an errback with a real request. */
+/** The built-in Celery task that a carrier calls. */
 export const carrierTask = 'celery.chord_unlock';
 
 /**
- * Header of an errback whose first three arguments are its failure as JSON, and key of a carrier whose errbacks get the
- * task's own exception. Its value is a `FailureHint`. Only the launcher reads it.
+ * As a header, marks an errback whose first three arguments are the failure as JSON. As a key in a carrier, says that
+ * the errbacks get the task's own exception. Its value is a `FailureHint`. Only the launcher reads it.
  */
 export const errbackHeader = 'arpeggio_errback';
 
@@ -73,7 +76,7 @@ export function encodeCarrier(carrier: Carrier): { readonly argsText: JsonText; 
 }
 
 /**
- * Reads a carrier. Refuses a `celery.chord_unlock` that Celery itself sent, because that one waits for a real chord.
+ * Decodes a carrier. Rejects a `celery.chord_unlock` that Celery itself sent, because that one waits for a real chord.
  */
 export function decodeCarrier(argsText: JsonText): Result<Carrier, DecodeError> {
   const [groupText, callbackText = 'null' as JsonText] = elements(argsText) ?? [];

@@ -1,4 +1,4 @@
-/** Arpeggio's priorities go from 0 to 9, the most urgent, on every broker. */
+/** Arpeggio's priorities range from 0 to 9 on every broker, and 9 is the most urgent. */
 const MOST_URGENT = 9;
 
 /**

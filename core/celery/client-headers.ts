@@ -1,3 +1,5 @@
+// Decides which message headers a Celery client may set on the tasks of its canvas, and merges them into the messages
+// that are published for those tasks.
 import { defined } from '../base/defined.ts';
 import { entries, objectOf } from '../base/json-span.ts';
 import { stringifyJson, type JsonText } from '../base/json-text.ts';
@@ -5,7 +7,10 @@ import type { TaskMessageDraft } from './task-message.ts';
 
 type Headers = Readonly<Record<string, JsonText>>;
 
-/** Celery's headers that say which task runs, when and how, and those by which RabbitMQ routes. */
+/**
+ * Headers that a client may not set: Celery's own, which control what runs, when and how, and RabbitMQ's routing
+ * headers.
+ */
 export const reservedHeaders: ReadonlySet<string> = new Set(
   `lang task id eta expires retries timelimit root_id parent_id argsrepr kwargsrepr origin ignore_result
    replaced_task_nesting compression redelivered CC BCC __proto__`.split(/\s+/),
@@ -16,7 +21,7 @@ export function isClientHeader(name: string): boolean {
   return !reservedHeaders.has(name) && !name.startsWith('arpeggio_');
 }
 
-/** The texts that stand for the arguments of one task in logs and events. Clients give them to hide secrets. */
+/** Headers that replace the arguments of a task in logs and events. Clients set them to hide secrets. */
 export const reprHeaders = ['argsrepr', 'kwargsrepr'] as const;
 
 export type ReprHeader = (typeof reprHeaders)[number];
@@ -28,7 +33,7 @@ export function isTaskHeader(name: string): boolean {
 
 const none: Headers = {};
 
-/** The headers of a canvas with those of one task, which count first. Stamps of both are kept. */
+/** Merges the headers of a canvas with those of one task, which take precedence. The stamps of both are kept. */
 export function joinedHeaders(ofCanvas: Headers = none, ofTask: Headers = none): ReadonlyMap<string, JsonText> {
   if (ofCanvas === none && ofTask === none) return new Map();
   const headers = new Map(Object.entries({ ...ofCanvas, ...ofTask }).filter(([name]) => isTaskHeader(name)));
@@ -44,7 +49,10 @@ export type HeaderFields = Pick<
 
 const fieldHeaders = ['shadow', 'group', 'group_index', 'stamped_headers', 'stamps', ...reprHeaders];
 
-/** A client's headers as fields of a message. `ours` count before them, and stand first for readers that search the text. */
+/**
+ * Converts a client's headers to the fields of a message. `arpeggioHeaders` take precedence, and come first for readers
+ * that search the raw text.
+ */
 export function headerFields(given: ReadonlyMap<string, JsonText>, ours: ReadonlyMap<string, JsonText>): HeaderFields {
   if (given.size === 0) return { headers: ours };
   const headers = new Map(ours);

@@ -1,3 +1,5 @@
+// Encodes and decodes Celery's remote control protocol (pidbox): the requests behind `celery inspect`, `celery control`
+// and `revoke`, and the workers' replies.
 import { jsonIn, objectOf, stringOf, type Fields } from '../base/json-fields.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 import { ok, type Result } from '../base/result.ts';
@@ -101,7 +103,7 @@ export function decodeControlReply(raw: string): ControlReply | undefined {
 }
 
 /**
- * The nodename of a worker whose event `worker-offline` means that it still finishes its tasks. Undefined for our own
+ * The nodename in a `worker-offline` event of a worker that is still finishing its tasks. Undefined for Arpeggio's own
  * workers, which send the event after their last task, and for anything else. Never throws.
  */
 export function leavingNodename(raw: string): string | undefined {
@@ -120,7 +122,7 @@ export function isMeant(nodename: string, { destination, pattern }: ControlReque
   return pattern === undefined || matchesGlob(nodename, pattern);
 }
 
-/** Matches a glob with `*` and `?`. Takes linear time, because the pattern comes from outside. */
+/** Matches a glob with `*` and `?` in linear time, because the pattern is untrusted. */
 function matchesGlob(text: string, glob: string): boolean {
   const [first = '', ...rest] = glob.split('*');
   const last = rest.pop();
@@ -158,14 +160,14 @@ export function isRevoke({ method }: ControlRequest): boolean {
   return ['revoke', 'terminate', 'revoke_by_stamped_headers', revokeUniqueCommand].includes(method);
 }
 
-/** Whether a request to revoke also ends tasks that run. */
+/** Whether a revoke request also terminates running tasks. */
 export function terminates({ method, arguments: args }: ControlRequest): boolean {
   return method === 'terminate' || args['terminate'] === true;
 }
 
 /**
- * The task ids in the arguments of `hello`. A worker that starts sends it to tell the others which tasks it knows to be
- * revoked. Celery 5 up to 5.6 sends the times as well, so the ids are then the keys of an object.
+ * The task ids in the arguments of `hello`, with which a starting worker shares the revoked tasks that it knows. Celery
+ * 5 up to 5.6 sends the times as well, so the ids are then the keys of an object.
  */
 export function greetedIds({ arguments: args }: ControlRequest): readonly string[] {
   const { revoked } = args;

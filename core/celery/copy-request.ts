@@ -1,10 +1,14 @@
+// Builds the message that asks a Celery pool to copy results from the connection's result store into the app's own
+// result backend.
 import { stringifyJson, type JsonText } from '../base/json-text.ts';
 import { encodeTaskMessage } from './encode-task-message.ts';
 
-/** Header of a message that asks a pool to copy results from the connection's store into the app's own. */
+/** The header that marks such a request. */
 export const copyResultsHeader = 'arpeggio_copy_results';
 
-/** The built-in task that brings the request. It only returns its arguments in a worker that does not know the header. */
+/**
+ * The built-in task that carries the request. In a worker that does not know the header, it just returns its arguments.
+ */
 export const copyResultsTask = 'celery.accumulate';
 
 export interface CopyRequest {

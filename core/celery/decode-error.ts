@@ -1,7 +1,8 @@
 import { fail } from '../base/result.ts';
 
 /**
- * Why a text from outside could not be read. `message` names the field, and never contains a value that a user passed.
+ * Why an external message, signature or result could not be decoded. `message` names the field, and never contains a
+ * value that a user passed.
  */
 export interface DecodeError {
   readonly code: DecodeErrorCode;

@@ -1,3 +1,5 @@
+// Decodes and validates a Celery task message (protocol 2, JSON) from its Redis envelope. Arguments stay JSON text, so
+// that numbers are not altered.
 import { jsonIn, objectOf, type Fields } from '../base/json-fields.ts';
 import { elements, entries, topLevelSpan } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
@@ -60,7 +62,9 @@ function decodeBody(body: unknown, { headers, properties, inflate }: BodyCover):
   return usual === undefined ? splitBody(text) : ok(usual);
 }
 
-/** Splits a body whose third part is empty or only a chain, as most are. Undefined for any other body. */
+/**
+ * Fast path for the common body, whose embed (its third part) is empty or only a chain. Undefined for any other body.
+ */
 function splitUsualBody(text: string): Body | undefined {
   const start = beforeEmptyEmbed(text);
   const split = start === undefined ? splitChainEmbed(text) : { start, embed: emptyEmbed };
@@ -128,8 +132,8 @@ const knownHeaders: ReadonlySet<string> = new Set(
 const none: ReadonlyMap<string, JsonText> = new Map();
 
 /**
- * Headers of the user as JSON text. They come from the parsed headers, unless one may have a number: then they are cut
- * from the raw text, so that numbers stay as written.
+ * The user's headers as JSON text. They are taken from the parsed headers, unless one may contain a number: then they
+ * are cut from the raw text, so that numbers stay as written.
  */
 function customHeaders(raw: string, headers: Fields): ReadonlyMap<string, JsonText> {
   const names = Object.keys(headers).filter((name) => !knownHeaders.has(name));

@@ -1,9 +1,12 @@
-/** How `kubectl arpeggio init` has the launcher describe an app, and finds the answer in the pod's log. */
+/**
+ * The option and the log lines by which `kubectl arpeggio init` asks the launcher to describe a Celery app, and finds
+ * the description in the pod's log.
+ */
 export const descriptionTerms = {
   /** The first option of the launcher. The name of the app follows. */
   option: '--describe',
-  /** A line that shows that Python runs, so the image's ENTRYPOINT has handed over. */
+  /** A log line that proves that Python is running, and so that the image's ENTRYPOINT has run the command. */
   begun: 'arpeggio: importing the app',
-  /** Begins the line with the JSON. */
+  /** The prefix of the log line that contains the description as JSON. */
   mark: 'arpeggio: the app is ',
 } as const;

@@ -1,9 +1,10 @@
+// Encodes and decodes the "embed" of a Celery task message: the third part of its body, after args and kwargs.
 import { arrayOf, elements, entries } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { ok, type Result } from '../base/result.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
 
-/** The third part of a message's body: what a Celery worker does after the task. Each text is one signature. */
+/** What a Celery worker does after the task. Each text is one signature. */
 export interface Embed {
   /** `link`: tasks to call with the result. */
   readonly callbacks: readonly JsonText[];
@@ -25,12 +26,12 @@ export function encodeEmbed(embed: Embed): JsonText {
     `"chain":${list(embed.chain)},"chord":${embed.chord ?? 'null'}}`) as JsonText;
 }
 
-/** The texts of an empty embed, as most messages have it: as we write it, and as Python does. */
+/** The two common spellings of an empty embed: Arpeggio's, and Python's with spaces. */
 const usualTexts = [emptyEmbedText, emptyEmbedText.replace(/[:,]/g, '$& ')];
 const nothing: ReadonlySet<string> = new Set([...usualTexts, 'null', '{}']);
 const usualEnds = usualTexts.map((text, spaces) => `,${' '.repeat(spaces)}${text}]`);
 
-/** The text of a body up to the comma before its third part, if that part is the usual empty one. */
+/** The text of a body up to the comma before its embed, if the embed is empty and in a common spelling. */
 export function beforeEmptyEmbed(body: string): string | undefined {
   const end = usualEnds.find((each) => body.slice(-each.length) === each);
   return end === undefined ? undefined : body.slice(0, -end.length);
@@ -39,8 +40,8 @@ export function beforeEmptyEmbed(body: string): string | undefined {
 const [beforeChain, afterChain] = [',{"callbacks":null,"errbacks":null,"chain":', ',"chord":null}]'];
 
 /**
- * Splits a body whose third part has only a chain, as we write it. That saves two passes over the chain. `start` is the text
- * up to the comma before that part; the caller must check that it holds two whole values.
+ * Fast path for a body whose embed has only a chain, as Arpeggio writes it. It saves two passes over the chain. `start`
+ * is the text up to the comma before the embed; the caller must check that it holds two complete values.
  */
 export function splitChainEmbed(body: string): { readonly start: string; readonly embed: Embed } | undefined {
   const at = body.endsWith(afterChain) ? body.indexOf(beforeChain) : -1;

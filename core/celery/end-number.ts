@@ -1,6 +1,9 @@
+// Tags the stored FAILURE or REVOKED result of a sent canvas with a number, so that a round started by `retryFailed`
+// replaces only the outcome of an earlier round.
+
 /**
- * The last field of the FAILURE or REVOKED of a sent canvas: its `retryFailed` plus one. It tells the end that a retry
- * may replace from the end of that retry, and both from what a worker stores for a revoked id.
+ * The last field of such a result: the Workflow's `retryFailed` plus one. It distinguishes the outcome that a retry may
+ * replace from the outcome of that retry, and both from what a worker stores for a revoked id.
  */
 export const endNumberField = 'arpeggio_end';
 
@@ -10,7 +13,7 @@ export function withEndNumber(text: string, number: number): string {
   return `${text.slice(0, -1)}, "${endNumberField}": ${number}}`;
 }
 
-/** 0 for a result that has none. */
+/** Returns 0 for a result without that field. */
 export function endNumberOf(text: string): number {
   return Number(numberLast.exec(text)?.[1] ?? 0);
 }

@@ -1,3 +1,4 @@
+// Builds and encodes Celery's monitoring events, such as `task-started`, which `celery events` and Flower consume.
 import { encodeFanoutMessage } from './fanout-message.ts';
 import type { LogicalClock } from './logical-clock.ts';
 
@@ -23,8 +24,9 @@ export interface EventSource {
 }
 
 /**
- * An event of now, with the fields that all events have, but for `utcoffset`. Celery's readers shift the time of an
- * event by it although the time has no zone. So in another time zone than the worker's they would show a wrong time.
+ * Creates an event at the current time, with the standard fields except `utcoffset`. Celery's readers shift the
+ * timestamp by that offset although it has no time zone, so they would show a wrong time in a zone other than the
+ * worker's.
  */
 export function newEvent(
   type: string,

@@ -1,3 +1,6 @@
+// Decides whether a stored exception is an instance of a named class, as `retry.for` needs. Celery stores only the name
+// of the raised class, so this file has the hierarchies of common Python exceptions.
+
 /** The class of a stored exception. */
 export interface ExceptionClass {
   readonly type: string;
@@ -10,9 +13,8 @@ export interface ExceptionClass {
 type Family = Readonly<Record<string, string>>;
 
 /**
- * The exceptions of Python itself (3.14), those that its standard library raises for network calls, and those of
- * requests (2.32). A Celery worker stores only the name of the class that was raised, so the hierarchy must be known
- * here.
+ * By module: Python's built-in exceptions (3.14), those that its standard library raises for network calls, and those
+ * of requests (2.32).
  */
 const families = new Map<string, Family>(
   Object.entries({

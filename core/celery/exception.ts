@@ -1,17 +1,19 @@
+// Builds and encodes exceptions in the form that Celery's result backend stores: `exc_type`, `exc_message` and
+// `exc_module`.
 import { stringifyJson, type JsonText } from '../base/json-text.ts';
 import { pythonRepr } from './python-repr.ts';
 
-/** An exception as Celery stores it. Readers never turn the names back into code. */
+/** An exception as Celery stores it. Its names are only data, and are never resolved to code. */
 export interface CeleryException {
   readonly type: string;
-  /** The text of the array of the exception's arguments. */
+  /** The exception's arguments, as the JSON text of an array. */
   readonly messageText: JsonText;
   readonly module: string;
   /** Names of the base classes, where the worker knows them. Celery has no such field, and ignores it. */
   readonly bases?: readonly string[];
 }
 
-/** The Python module of each exception that Celery raises itself, and of our own ones. */
+/** The Python module of each exception that Celery itself raises, and of Arpeggio's own. */
 const modules = {
   NotRegistered: 'celery.exceptions',
   MaxRetriesExceededError: 'celery.exceptions',

@@ -1,3 +1,4 @@
+// Builds the kombu envelope for Celery's broadcast messages: remote control requests, their replies, and events.
 import { encodeJsonBase64 } from './base64.ts';
 
 export interface FanoutCover {
@@ -8,7 +9,7 @@ export interface FanoutCover {
   readonly deliveryTag: string;
 }
 
-/** Encodes a message as kombu publishes it when nobody has to acknowledge it: remote control, its replies, events. */
+/** Encodes a message as kombu publishes it when no acknowledgement is needed. */
 export function encodeFanoutMessage(body: unknown, cover: FanoutCover): string {
   return JSON.stringify({
     body: encodeJsonBase64(JSON.stringify(body)),

@@ -1,10 +1,11 @@
+// Builds the `celery inspect` requests that ask workers which tasks they hold, and parses the replies.
 import { fieldsOf, stringOf } from '../base/json-fields.ts';
 import type { ControlRequest } from './control-message.ts';
 
-/** Celery's names for questions about the tasks that a worker has (celery/worker/control.py, 5.2 to 5.7). */
+/** Celery's inspect methods that report the tasks of a worker (celery/worker/control.py, 5.2 to 5.7). */
 export type InspectMethod = 'active' | 'query_task' | 'scheduled' | 'stats';
 
-/** Asks every worker one question. `reply` says where to send the reply. */
+/** A request to all workers. `reply` says where they send their replies. */
 export function inspectRequest(
   method: InspectMethod,
   ids: ReadonlySet<string>,
@@ -13,10 +14,13 @@ export function inspectRequest(
   return { method, arguments: inspectArguments(method, ids), destination: undefined, pattern: undefined, reply };
 }
 
-/** An argument of `scheduled`: the worker leaves out the broker's schedule. Celery's own workers ignore it. */
+/**
+ * An argument of `scheduled`: report only the tasks that the worker holds, not the schedule in the broker. Celery's own
+ * workers ignore it.
+ */
 export const heldOnlyArgument = 'arpeggio_held_only';
 
-/** The arguments of a question about these tasks. */
+/** The arguments of an inspect request about these tasks. */
 export function inspectArguments(method: InspectMethod, ids: ReadonlySet<string>): Readonly<Record<string, unknown>> {
   // With `safe`, the reply holds the first 1,024 characters of the arguments' repr instead of the arguments themselves.
   if (method === 'active') return { safe: true };
@@ -25,8 +29,8 @@ export function inspectArguments(method: InspectMethod, ids: ReadonlySet<string>
 }
 
 /**
- * The ids of the tasks that a reply names; always empty for `stats`. Returns undefined when the worker failed to
- * answer. A program that does not know the question, such as `celery beat`, has no tasks, so its list is empty.
+ * The ids of the tasks in a reply; always empty for `stats`. Undefined if the worker replied with an error. A program
+ * that does not know the method, such as `celery beat`, has no tasks, so its list is empty.
  */
 export function idsHeld(method: InspectMethod, answer: unknown): readonly string[] | undefined {
   if (answer === null || typeof answer !== 'object') return undefined;
@@ -43,12 +47,12 @@ export function uptimeMsOf(stats: unknown): number | undefined {
   return typeof seconds === 'number' && seconds >= 0 ? seconds * 1_000 : undefined;
 }
 
-/** Whether the error says that the method is unknown, as Celery or our own worker words it. */
+/** Whether the error means that the method is unknown, in Celery's wording or in that of Arpeggio's worker. */
 function isUnknown(method: InspectMethod, error: string): boolean {
   return error === `KeyError('${method}')` || error === unknownMethod(method);
 }
 
-/** The error with which our worker answers an unknown method. */
+/** The error that Arpeggio's worker returns for an unknown method. */
 export function unknownMethod(method: string): string {
   return `this worker does not know ${method}`;
 }

@@ -1,23 +1,26 @@
+// The message header of a task whose result becomes part of a list, such as a member of a chord's header. Nobody knows
+// in advance whether the list will fit into a message, and many members finish before the operator sees the first
+// result. So workers add up their result sizes in Redis, and switch to the value store once the list certainly does not
+// fit.
 import type { JsonText } from '../base/json-text.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 
-/**
- * Header of a task whose result becomes part of a list. Nobody knows beforehand whether that list will fit into a message,
- * and many members run before the operator hears the first. So the workers add up their results in Redis, and put them
- * into the value store once it is certain that the list does not fit. Its form must never change.
- */
+/** Its value is a `Join`, whose format must never change. */
 export const joinHeader = 'arpeggio_join';
 
 export interface Join {
-  /** Names the list within its run. */
+  /** Identifies the list within its run. */
   readonly key: string;
-  /** A result of up to this many bytes travels through Redis, and is not counted. */
+  /** A result of up to this many bytes is passed through Redis, and is not counted. */
   readonly above: number;
-  /** Once the counted results have this many bytes, further ones go to the store. */
+  /** Once the counted results total this many bytes, further ones go to the value store. */
   readonly room: number;
-  /** A result of more bytes goes there in any case. */
+  /** A result of more than this many bytes always goes to the value store. */
   readonly most: number;
-  /** The result is that of a batch or chunk. It is stored only if it is a list, and its reference has `items`. */
+  /**
+   * Set if the result is that of a batch or chunk. It goes to the value store only if it is a list, and its reference
+   * has `items`.
+   */
   readonly isList: boolean;
 }
 
@@ -28,9 +31,12 @@ export function joinOf(header: JsonText | undefined): Join | undefined {
   return typeof key === 'string' && areNumbers ? { key, above, room, most, isList: isList === true } : undefined;
 }
 
-/** Whether a result of this size goes to the value store. `count` counts it, and gives the sum of those before it. */
+/**
+ * Whether a result of this size goes to the value store. `count` adds it to the shared counter, and returns the
+ * previous total.
+ */
 export async function goesToStore(join: Join, bytes: number, count: () => Promise<number>): Promise<boolean> {
   if (bytes > join.most || bytes <= join.above) return bytes > join.most;
-  // A list reads the same wherever its parts lie, so a count that fails costs only room in Redis.
+  // The list is the same wherever its parts are stored, so a failed count only costs memory in Redis.
   return (await count().catch(() => 0)) >= join.room;
 }

@@ -2,14 +2,14 @@ import { stringifyJson, type JsonText } from '../base/json-text.ts';
 import type { TaskMessageDraft } from './task-message.ts';
 
 /*
- * A large result travels as a reference: its text is an object in the value store of the connection, and a small object
- * stands in its place. Text that only looks like a reference must stay text, so each place marks true ones apart from
- * the text itself:
+ * References to large values. A large result is written to the connection's value store, and a small JSON object is
+ * passed instead. User data that merely looks like a reference must not be resolved, so real references are marked out
+ * of band:
  *
- * - a stored result by a field beside it (`ResultMeta.isReference`);
- * - the texts that a run keeps by a tab behind the brace. Outside of strings a tab is white space, and no writer of JSON
- *   puts one there;
- * - the arguments of a message by a mark that was made for this message, after all its texts were written.
+ * - in a stored result, by a separate field (`ResultMeta.isReference`);
+ * - in the values that a run stores, by a tab after the opening brace. Outside of strings a tab is whitespace, and no
+ *   JSON encoder writes one there;
+ * - in the arguments of a message, by a mark that is generated for that message after all its arguments were written.
  */
 
 /** Header: a result longer than this many bytes goes to the value store. */
@@ -18,18 +18,27 @@ export const valuesAboveHeader = 'arpeggio_values_above';
 /** Header: the folder of the value store for a large result. Default: the UID of the run. */
 export const valuesInHeader = 'arpeggio_values_in';
 
-/** Header of a message whose arguments have references: `[mark, task]`. The message itself names `givenValuesTask`. */
+/**
+ * Header of a message whose arguments contain references: `[mark, task]`. The message's own task name is then
+ * `largeValuesTask`.
+ */
 export const givenValuesHeader = 'arpeggio_given_values';
 
-/** Workers that cannot read references do not know this task, so they fail it instead of passing a reference on. */
+/**
+ * Workers that cannot resolve references do not know this task, so they fail the message instead of passing a reference
+ * to user code.
+ */
 export const givenValuesTask = 'arpeggio.with_large_values';
 
-/** The same for what workers of 0.3.0 would misread, such as `list-parts.ts`. The header then is `[mark, task, 2]`. */
+/**
+ * The same for references that workers of 0.3.0 would misread, such as those of `list-parts.ts`. The header is then
+ * `[mark, task, 2]`.
+ */
 export const givenListsTask = 'arpeggio.with_large_lists';
 
-/** A large value, as text names it. */
+/** A reference to a large value. */
 export interface ValueReference {
-  /** The URL of the store, the folder and the SHA-256 of the text, with `/` between. */
+  /** The URL of the store, the folder and the SHA-256 of the value's text, joined by `/`. */
   readonly url: string;
   readonly bytes: number;
 }
@@ -41,7 +50,7 @@ export interface Slice {
   readonly of: number;
 }
 
-/** The value of a task with `cache` has a folder of its own, which may outlive its run, and which other runs may read. */
+/** The value of a task with `cache` has its own folder, which may outlive its run and be read by other runs. */
 export const cacheFolderStart = 'cache-';
 
 export function cacheFolderOf(uid: string, step: number, member: number): string {
@@ -68,7 +77,9 @@ export const rangeKey = 'arpeggio.dev/kept';
 const plainStart = '{"arpeggio.dev/';
 const keptStart = '{\t"arpeggio.dev/';
 
-/** What Celery clients find as the result of the task. `items`: the length of the list of a batch or chunk. */
+/**
+ * The reference that Celery clients see as the task's result. `items` is the length of the list of a batch or chunk.
+ */
 export function referenceText({
   url,
   bytes,
@@ -78,14 +89,14 @@ export function referenceText({
   return `{"${urlKey}":${stringifyJson(url)},"bytes":${bytes}${length}}` as JsonText;
 }
 
-/** A slice as a run keeps it. It stands for its items in the list around it. */
+/** A reference to a slice, as a run stores it. It is spliced into the enclosing list as its items. */
 export function sliceText({ url, bytes }: ValueReference, { from, count, of }: Slice): JsonText {
   return `{\t"${urlKey}":${stringifyJson(url)},"bytes":${bytes},"from":${from},"count":${count},"of":${of}}` as JsonText;
 }
 
 /**
- * A reference to a field of the value that a kept reference stands for. Only a message has it, and its worker looks the
- * keys up. Undefined if the text is no reference.
+ * Narrows a stored reference to one field of its value. Only messages contain such a reference, and the worker looks up
+ * the keys. Undefined if the text is not a reference.
  */
 export function fieldReference(kept: JsonText, field: readonly string[]): JsonText | undefined {
   return kept.startsWith(keptStart)
@@ -96,7 +107,10 @@ export function fieldReference(kept: JsonText, field: readonly string[]): JsonTe
 const reference =
   /^\{\s*"arpeggio\.dev\/value":\s*"([^"\\\s]{1,1024})",\s*"bytes":\s*(\d{1,15})(?:,\s*"items":\s*(\d{1,9}))?\s*\}$/;
 
-/** The text that a run keeps of a stored result. That of a batch or chunk is a list, also if it is in the value store. */
+/**
+ * Converts a task's result to the text that a run stores. The result of a batch or chunk stays a list, even if it is in
+ * the value store.
+ */
 export function keptResult(text: JsonText, isReference: boolean): JsonText {
   const found = isReference ? reference.exec(text) : null;
   if (found === null) return describedReferences(text);
@@ -106,31 +120,34 @@ export function keptResult(text: JsonText, isReference: boolean): JsonText {
   return `[${of === 0 ? '' : sliceText({ url, bytes: Number(bytes) }, { from: 0, count: of, of })}]` as JsonText;
 }
 
-/** The same text, in which references are only text: nobody puts values in their places. */
+/** Removes the marks from the references in a text, so that they are plain data and are never resolved. */
 export function describedReferences(text: JsonText): JsonText {
   return hasReference(text) ? (text.replaceAll(keptStart, plainStart) as JsonText) : text;
 }
 
-/** Whether a text that a run keeps is or contains a reference. */
+/** Whether a value stored by a run is or contains a reference. */
 export function hasReference(text: string): boolean {
   return text.includes(keptStart);
 }
 
-/** Whether a text names results by their places in the run (`list-parts.ts`). Equal texts may then be other values. */
+/**
+ * Whether a text refers to results by their position in the run (`list-parts.ts`). Equal texts may then mean different
+ * values.
+ */
 export function hasRange(text: string): boolean {
   return text.includes(`{\t"${rangeKey}":`);
 }
 
 const keptSlice = /\{\t"arpeggio\.dev\/value":"[^"]*","bytes":\d+,/;
 
-/** Whether a text that a run keeps has references that stand for items of a list, or for a field. */
+/** Whether a value stored by a run has references to items of a list, or to a field. */
 export function hasListParts(text: string): boolean {
   return hasReference(text) && (hasRange(text) || keptSlice.test(text));
 }
 
 /**
- * The draft of a message whose arguments have kept references: they get a mark that no text could know, and the worker
- * learns it from a header. `isNew`: workers of 0.3.0 must refuse the message, whatever its arguments are.
+ * Prepares a message whose arguments contain stored references. They get a mark that user data cannot predict, and a
+ * header passes that mark to the worker. `isNew`: workers of 0.3.0 must reject the message, whatever its arguments are.
  */
 export function withMarkedValues(
   draft: TaskMessageDraft,
@@ -147,36 +164,36 @@ export function withMarkedValues(
   };
 }
 
-/** A text that a run keeps, with its references marked as in a message. */
+/** Converts the references in a value stored by a run to their marked form for a message. */
 export function markReferences(text: JsonText, mark: string): JsonText {
   const start = `{"${markKey}":${stringifyJson(mark)},"arpeggio.dev/`;
   return text.replaceAll(keptStart, () => start) as JsonText;
 }
 
-/** The task that a message with this `givenValuesHeader` names. */
+/** The placeholder task name for a message with this `referenceArgumentsHeader`. */
 export function taskOnWire(given: JsonText): string {
   return /,\s*2\s*\]$/.test(given) ? givenListsTask : givenValuesTask;
 }
 
-/** The task that the headers of a message name. */
+/** The real task name of a message, which is in `referenceArgumentsHeader` if `task` is a placeholder. */
 export function taskIn({ task, [givenValuesHeader]: given }: Readonly<Record<string, unknown>>): unknown {
   return (task === givenValuesTask || task === givenListsTask) && Array.isArray(given) ? given[1] : task;
 }
 
-/** A reference within a longer text, from `start` to before `end`. */
+/** A reference within a longer text, from `start` up to but excluding `end`. */
 export interface FoundReference extends ValueReference {
   readonly start: number;
   readonly end: number;
-  /** Absent: it stands for the whole value. */
+  /** Absent: the reference is to the entire value. */
   readonly slice?: Slice;
-  /** The keys that lead from the value, or from the one item of the slice, to what is meant. */
+  /** The path of keys to select from the value, or from the single item of the slice. */
   readonly field?: readonly string[];
 }
 
 const slicePattern = '(?:, ?"from": ?(\\d+), ?"count": ?(\\d+), ?"of": ?(\\d+))?';
 const fieldPattern = '(?:, ?"field": ?(\\[(?:"(?:[^"\\\\]|\\\\.)*",? ?)+\\]))?';
 
-/** The references in a text that a run keeps. */
+/** The references in a value stored by a run. */
 export function keptReferences(text: JsonText): readonly FoundReference[] {
   if (!hasReference(text)) return [];
   const value = `"arpeggio\\.dev/value": ?"([^"\\\\]*)", ?"bytes": ?(\\d+)`;
@@ -189,7 +206,7 @@ export function keptReferences(text: JsonText): readonly FoundReference[] {
   }));
 }
 
-/** The text with values in the places of these references. */
+/** Replaces each reference in the text with the value that `valueOf` returns. */
 export function replaceReferences(
   text: JsonText,
   references: readonly FoundReference[],

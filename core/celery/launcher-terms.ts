@@ -1,15 +1,16 @@
-/** What the operator and the launcher of Celery workers (`python/arpeggio_launcher`) agree on, beside keys and headers. */
+// Constants that the operator shares with the launcher, the Python program that starts the worker of a Celery pool
+// (`python/arpeggio_launcher`). Redis keys and message headers are defined elsewhere.
 
 /**
- * The first line of the launcher's command. Raise the number when the operator no longer works with launchers of the
- * number before: an upgrade then replaces all Celery pods at once. Otherwise pods that work keep the launcher they have.
+ * The first line of the launcher's command. Raise the number when the operator no longer works with older launchers: an
+ * upgrade then replaces all Celery pods together. Otherwise running pods keep the launcher that they have.
  */
 export const launcherProtocol = '# Arpeggio launcher, protocol 1\n';
 
-/** Says the same at the end of a launcher's command that has no white space. */
+/** The same version marker for the end of a launcher command that contains no whitespace. */
 export const compactLauncherProtocol = launcherProtocol.trim().replaceAll(' ', '_');
 
-/** The launcher's exit code when the image cannot run. Its termination message then begins with the reason. */
+/** The launcher's exit code when the image cannot run a worker. Its termination message then begins with the reason. */
 export const unfitExitCode = 78;
 
 /** The releases of Celery with which the launcher is tested. It refuses older ones, and tries newer ones. */

@@ -11,17 +11,19 @@ import {
 } from './large-value.ts';
 
 /*
- * A list by reference is an ordinary list in which two more kinds of reference stand for some of its items. They are
- * marked like the others (`large-value.ts`). Messages and cache entries have this form, so it must never change.
+ * Passes long lists by reference. Such a list is an ordinary JSON list in which two further kinds of reference replace
+ * some items. They are marked like other references (`large-value.ts`). Messages and cache entries use this format, so
+ * it must never change.
  *
- * - A slice, `{"arpeggio.dev/value": URL, "bytes": B, "from": F, "count": C, "of": N}`: C items of a stored list of N.
- *   A slice of one item may stand wherever a value may. Like a whole reference it may then end in `"field": [KEY, …]`.
+ * - A slice, `{"arpeggio.dev/value": URL, "bytes": B, "from": F, "count": C, "of": N}`: C items of a list of N in the
+ *   value store. A slice of one item is allowed wherever a value is. Like a reference to an entire value, it may then
+ *   end in `"field": [KEY, …]`.
  * - A range, `{"arpeggio.dev/kept": [STEP, MEMBER, COUNT, STEP_STRIDE, MEMBER_STRIDE], "flat": BOOLEAN}`: results that
- *   the run keeps in its Redis. These may have references and slices, but no ranges. With `flat` each result is a list,
- *   and stands for its items. If `"from": F, "count": C` follow, only these of all the items are meant.
+ *   the run stores in its Redis. These may contain references and slices, but no ranges. With `flat`, each result is a
+ *   list whose items are spliced in. If `"from": F, "count": C` follow, only those items are selected.
  */
 
-/** Some neighbouring items. */
+/** A run of consecutive items. */
 export interface Stretch {
   readonly from: number;
   readonly count: number;
@@ -33,13 +35,13 @@ export interface KeptRange {
   readonly only?: Stretch | undefined;
 }
 
-/** A range as it stands in the texts of the engine. */
+/** Encodes a range in the form that the engine uses in stored values. */
 export function rangeText({ fields, isFlat, only }: KeptRange): JsonText {
   const stretch = only === undefined ? '' : `,"from":${only.from},"count":${only.count}`;
   return `{\t"${rangeKey}":[${fields.join()}],"flat":${isFlat}${stretch}}` as JsonText;
 }
 
-/** The fields of a range in the hash of the texts that a run keeps. */
+/** The fields that a range covers in the Redis hash of a run's stored results. */
 export function fieldsOf({ fields: [step, member, count, stepStride, memberStride] }: KeptRange): readonly string[] {
   return Array.from({ length: count }, (_, at) => `${step + at * stepStride}:${member + at * memberStride}`);
 }
@@ -63,7 +65,7 @@ export function rangesIn(text: JsonText): readonly FoundRange[] {
   }));
 }
 
-/** The items of a range, as `listItems` gives them, from the texts of its fields. */
+/** The items of a range, in the form of `listItems`, given the values of its hash fields. */
 export function itemsOfRange({ isFlat, only }: KeptRange, texts: readonly JsonText[]): readonly JsonText[] {
   const items = texts.flatMap((text) => listItems(isFlat ? text : `[${text}]`) ?? []);
   return only === undefined ? items : items.slice(only.from, only.from + only.count);
@@ -76,14 +78,14 @@ function sliceAt(item: JsonText): FoundSlice | undefined {
   return found?.start === 0 && found.slice !== undefined ? { ...found, slice: found.slice } : undefined;
 }
 
-/** The length of a list that a run keeps. Undefined if the text is no list. */
+/** The length of a list that a run stores. Undefined if the text is not a list. */
 export function itemCount(list: string): number | undefined {
   if (hasListParts(list)) return elements(list)?.reduce((sum, item) => sum + (sliceAt(item)?.slice.count ?? 1), 0);
   const spans = elementSpans(list);
   return spans === undefined ? undefined : spans.length / 2;
 }
 
-/** One text for each item of a list that a run keeps. An item of a stored list is a slice of one. */
+/** One text for each item of a list that a run stores. An item that is in the value store becomes a slice of one. */
 export function listItems(list: string): readonly JsonText[] | undefined {
   if (!hasListParts(list)) return elements(list);
   return elements(list)?.flatMap((item) => {
@@ -94,7 +96,7 @@ export function listItems(list: string): readonly JsonText[] | undefined {
   });
 }
 
-/** The list of these items. Neighbouring slices of one stored list become one. */
+/** Builds the list of these items, merging adjacent slices of the same stored list. */
 export function joinedItems(items: readonly JsonText[]): JsonText {
   const parts: JsonText[] = [];
   let last: FoundSlice | undefined;
@@ -111,13 +113,16 @@ export function joinedItems(items: readonly JsonText[]): JsonText {
   return `[${parts.join(', ')}]` as JsonText;
 }
 
-/** Where the values behind references are read. Both throw for what is not there. */
+/**
+ * Reads the values behind references, from the run's Redis or from the value store. Both methods throw if a value is
+ * missing.
+ */
 export interface ListSources {
   kept(fields: readonly string[]): Promise<readonly JsonText[]>;
   stored(reference: ValueReference): Promise<JsonText>;
 }
 
-/** A text of the engine with values in the places of all its references. All of it is in memory at once. */
+/** Replaces every reference in a value of the engine with its value. The entire result is held in memory. */
 export async function resolvedText(text: JsonText, sources: ListSources): Promise<JsonText> {
   const withoutRanges = await replaced(text, rangesIn(text), async (range) =>
     joinedItems(itemsOfRange(range, await sources.kept(fieldsOf(range)))).slice(1, -1),

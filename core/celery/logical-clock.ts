@@ -1,6 +1,6 @@
 /**
- * Celery's logical clock. Replies and events carry its time, so that their readers can put what several workers sent
- * into an order. All threads of a worker use the same memory.
+ * Celery's Lamport clock. Replies and events carry its value, so that readers can order what several workers sent. It
+ * lives in shared memory, so all threads of a worker use the same clock.
  */
 export class LogicalClock {
   readonly memory: SharedArrayBuffer;
@@ -15,14 +15,14 @@ export class LogicalClock {
     return Number(Atomics.load(this.#time, 0));
   }
 
-  /** The time for the next message that is sent. */
+  /** Advances the clock, and returns the value for an outgoing message. */
   forward(): number {
     return Number(Atomics.add(this.#time, 0, 1n)) + 1;
   }
 
-  /** Call this with the time of a message that arrived. */
+  /** Advances the clock past the value of an incoming message. */
   adjust(received: number): void {
-    // A time of 0 belongs to clients without a clock.
+    // Clients without a clock send 0.
     if (!Number.isSafeInteger(received) || received <= 0) return;
     if (received > this.value) Atomics.store(this.#time, 0, BigInt(received));
     this.forward();

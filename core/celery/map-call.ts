@@ -1,10 +1,11 @@
+// Encodes and decodes calls of `celery.map` and `celery.starmap`, which run one chunk of a map in a single message.
 import { elements, entries } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { ok, type Result } from '../base/result.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
 import { decodeSignature, encodeSignature, signature, type Signature } from './signature.ts';
 
-/** Celery's built-in tasks, present in every worker, that call one task for each item in turn. */
+/** Celery's built-in tasks, present in every worker, that call one task for each item sequentially. */
 export const mapTask = 'celery.map';
 export const starmapTask = 'celery.starmap';
 

@@ -1,11 +1,13 @@
+// Builds the error message and the dead letter for a poison message: a task that repeatedly killed the workers that ran
+// it.
 import type { DeathCause } from '../deaths/death-cause.ts';
 
-/** What a task did to its workers. */
+/** How many workers a task has killed, and why they died. */
 export interface Deaths {
   readonly deaths: number;
-  /** Absent where nobody could know one. */
+  /** Absent if the cause could not be determined. */
   readonly cause?: DeathCause | undefined;
-  /** It is tried again in another queue, so its message is no dead letter. */
+  /** Set if the task is retried in another queue, so its message does not become a dead letter. */
   readonly isTriedElsewhere?: boolean;
 }
 
@@ -13,7 +15,7 @@ export interface Deaths {
 export function poisonText({ deaths, cause, isTriedElsewhere = false }: Deaths): string {
   const next = isTriedElsewhere ? 'it is tried again in the queue of retry.escalateTo' : 'it is not run again';
   const text = `${workersText(deaths)} died while they ran this task and no other; ${next}`;
-  // The cause comes first, since columns cut the end.
+  // The cause comes first, because table columns truncate the end.
   return cause === undefined ? text : `${cause}: ${text}`;
 }
 

@@ -1,3 +1,5 @@
+// Extracts the human-readable message of an exception from a Python traceback.
+
 /** Separates the exceptions of a chain; the task raised the last one (traceback.py of Python 3.8 to 3.14). */
 const chained =
   /\n\n(?:The above exception was the direct cause of the following exception|During handling of the above exception, another exception occurred):\n\n/g;
@@ -5,9 +7,8 @@ const chained =
 const isPython = /^(?: {2}\+ Exception Group )?Traceback \(most recent call last\):$/m;
 
 /**
- * Extracts an exception's message from a Python traceback: the text after the class name at the end, with all its lines
- * and notes. The arguments of the exception alone often say little. Returns undefined when the traceback is not from
- * Python, or not for this class.
+ * Returns the text after the class name at the end of the traceback, with all its lines and notes. The arguments of the
+ * exception alone often say little. Undefined if the traceback is not from Python, or not for this class.
  */
 export function pythonMessage(traceback: string, type: string): string | undefined {
   if (!isPython.test(traceback)) return undefined;

@@ -1,7 +1,7 @@
-/**
- * How kombu divides a queue on Redis into lists, one for each priority step: its transport options `priority_steps` and
- * `sep`.
- */
+// Computes the Redis keys of a Celery queue. kombu, Celery's messaging library, emulates priorities on Redis with one
+// list for each priority step.
+
+/** kombu's transport options `priority_steps` and `sep`, which determine the lists of a queue. */
 export interface PriorityLists {
   /** Ascending from 0, the most urgent. The list of step 0 has the queue's name without a suffix. */
   readonly steps: readonly number[];
@@ -39,7 +39,7 @@ export function possibleQueueKeys(queue: string, separators: Iterable<string>): 
   return listEndings(separators).map((ending) => queue + ending);
 }
 
-/** What follows the queue's name in each of these lists. */
+/** The suffix after the queue's name in each of these lists. */
 export function listEndings(separators: Iterable<string>): string[] {
   const all = [...separators];
   return ['', ...everyStep.slice(1).flatMap((step) => all.map((separator) => listOf('', step, separator)))];

@@ -1,8 +1,8 @@
 const seconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600 };
 
 /**
- * Parses a rate limit as Celery writes it: `10/s`, `5/m`, `0.5/h`, or `10` for so many a second. Returns the
- * milliseconds between one task and the next, which are 0 for a limit of 0: no limit. Undefined for any other text.
+ * Parses a Celery rate limit: `10/s`, `5/m`, `0.5/h`, or `10` for ten per second. Returns the interval between tasks in
+ * milliseconds, or 0 for a limit of 0, which means unlimited. Undefined for any other text.
  */
 export function parseRateLimitMs(text: string): number | undefined {
   const [, count = '', unit = 's'] = /^(\d+(?:\.\d+)?)(?:\/([smh]))?$/.exec(text) ?? [];

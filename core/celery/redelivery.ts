@@ -1,3 +1,5 @@
+// Reads and writes the message headers that record a task's redeliveries: whether it was interrupted, and how many
+// workers died while running it. They are used to detect poison messages. The counts apply to the current retry only.
 import { elements, entries, objectOf } from '../base/json-span.ts';
 import { stringifyJson, type JsonText } from '../base/json-text.ts';
 import { decodeString } from './signature.ts';
@@ -8,7 +10,7 @@ import { deathsHeader, deliveriesHeader, lostWithHeader, onLostHeader, suspectHe
 /** A task that has killed this many workers, each while it ran alone, is not run again. */
 export const MOST_DEATHS = 3;
 
-/** What happened to a message in the workers that had it before, during the current retry. */
+/** What happened to a message in the workers that held it before, during the current retry. */
 export interface Losses {
   /** The task had begun and was interrupted, for whatever reason. */
   readonly wasCutOff: boolean;
@@ -16,13 +18,13 @@ export interface Losses {
   readonly deaths: number;
 }
 
-/** Reads the losses from a message. Without our headers only `redelivered` is known, which does not say why. */
+/** Reads the losses from a message. Without Arpeggio's headers only `redelivered` is known, which does not say why. */
 export function lossesOf({ headers, retries, redelivered }: Told): Losses {
   const deliveries = countOf(headers.get(deliveriesHeader), retries);
   if (deliveries === undefined) return { wasCutOff: redelivered, deaths: 0 };
   const told = countOf(headers.get(deathsHeader), retries);
-  // Deliveries beyond those that `told` accounts for come from an older worker or operator. It counted every loss, and
-  // did not distinguish a stop from a death.
+  // Deliveries that the recorded deaths do not account for come from an older worker or operator, which counted every
+  // loss and did not distinguish a stop from a death.
   const deaths = told === undefined ? deliveries : told + Math.max(0, deliveries - deliveriesAt(told));
   return { wasCutOff: deliveries > 0, deaths };
 }
@@ -40,7 +42,7 @@ function namedIn({ headers, retries }: Omit<Told, 'redelivered'>): readonly stri
 
 type Told = Pick<TaskMessage, 'headers' | 'retries' | 'redelivered'>;
 
-/** What the end of a worker means for one of the tasks that it ran. */
+/** What the loss of a worker means for one of the tasks that it was running. */
 export interface Loss {
   /** The worker died while it ran this task and no other. */
   readonly isDeath: boolean;
@@ -51,9 +53,9 @@ export interface Loss {
 }
 
 /**
- * Prepares a message to return to its queue after its worker was lost. Marks it as redelivered, as kombu does, and
- * records the loss; every other value stays as its author wrote it. Returns undefined when the text is not a message,
- * which must not return to the queue.
+ * Prepares a message to be requeued after its worker was lost. Marks it as redelivered, as kombu does, and records the
+ * loss; every other value stays as its author wrote it. Returns undefined if the text is not a message, and so must not
+ * be requeued.
  */
 export function markLost(raw: string, { isDeath, worker, suspicion }: Loss): string | undefined {
   return marked(raw, (headers, retries) => {
@@ -68,8 +70,8 @@ export function markLost(raw: string, { isDeath, worker, suspicion }: Loss): str
 }
 
 /**
- * Like `markLost`, but for a message that its task put back into the queue. No worker was lost with it, so the task is
- * no longer a suspect.
+ * Like `markLost`, but for a message that its own task requeued. No worker was lost with it, so the task is no longer a
+ * suspect.
  */
 export function markRequeued(raw: string): string | undefined {
   return marked(raw, (headers, retries) => {
@@ -79,12 +81,16 @@ export function markRequeued(raw: string): string | undefined {
 }
 
 /**
- * Header of a message that has waited by key, and that a worker has sent to the back of its queue: the tag under which
- * the worker had it. Without it, the lines would put it first again (`io/brokers/key-lines/sort.lua`).
+ * Header of a message from a per-key queue that a worker has moved to the back of its queue. The value is the delivery
+ * tag under which the worker held it. Without the header, the message would return to the front of its per-key queue
+ * (`io/brokers/key-lines/sort.lua`).
  */
 export const yieldedHeader = 'arpeggio_yielded';
 
-/** The same for one that a worker hands back before its task has begun. Its key gets that start of its rate back. */
+/**
+ * The same for a message that a worker requeues before its task has started. The start is refunded to its key's rate
+ * limit.
+ */
 export const unbegunHeader = 'arpeggio_unbegun';
 
 export const markYielded = (raw: string, tag: string): string => withTag(raw, yieldedHeader, tag);

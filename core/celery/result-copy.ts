@@ -1,14 +1,16 @@
+// Copies a task's stored result to the client id that a Celery client is waiting on, and marks the copy so that the
+// engine does not mistake it for a result that a worker stored.
 import { topLevelSpan } from '../base/json-span.ts';
 
-/** The last field of a stored result that the engine must not take for a task's own. */
+/** The field that marks a copy. It is always the last one. */
 export const copyField = 'arpeggio_copy';
 
-/** How such a result ends. */
+/** The text with which a copy ends. */
 export const copyMark = `, "${copyField}": true}`;
 
 /**
- * A stored result as the engine stores it under an id that a client gave. The mark tells it from the result of a task
- * that has this id on the wire.
+ * Rewrites a stored result for storage under a client id. The mark distinguishes it from the result of a task whose
+ * message has that id.
  */
 export function copyUnder(id: string, text: string): string {
   const span = topLevelSpan(text, 'task_id');

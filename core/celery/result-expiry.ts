@@ -1,3 +1,4 @@
+// Applies a Celery app's result expiry settings to the results that the operator stores for the canvases of that app.
 import { statusOf } from './result-meta.ts';
 
 /** A header of the message that carries a canvas. Its value is a text that `decodeResultExpiry` reads. */
@@ -9,7 +10,7 @@ export interface ResultExpiry {
   readonly failureSeconds: number;
 }
 
-/** Reads the two numbers, with a blank between them. Undefined for any other text, also for more than Redis would take. */
+/** Parses the two numbers, separated by a space. Undefined for any other text, and for numbers too large for Redis. */
 export function decodeResultExpiry(text = ''): ResultExpiry | undefined {
   const found = /^(\d{1,12}) (\d{1,12})$/.exec(text);
   return found === null ? undefined : { seconds: Number(found[1]), failureSeconds: Number(found[2]) };
@@ -20,7 +21,10 @@ export function secondsToKeep(text: string, expiry: ResultExpiry | undefined): n
   return statusOf(text) === 'FAILURE' ? expiry?.failureSeconds : expiry?.seconds;
 }
 
-/** The same for the end of a run itself. The app does not know that id and cannot forget it, so it never stays for ever. */
+/**
+ * The same for the outcome of the run itself. The app does not know that id and cannot `forget()` it, so it always
+ * expires.
+ */
 export function secondsToKeepOwn(text: string, expiry: ResultExpiry | undefined): number | undefined {
   const seconds = secondsToKeep(text, expiry);
   return seconds === 0 ? undefined : seconds;

@@ -1,3 +1,5 @@
+// Encodes and decodes task results as Celery's Redis result backend stores them under `celery-task-meta-<id>`. The
+// field order matches Celery's, so the state can be read from the first bytes without fetching the entire result.
 import { defined } from '../base/defined.ts';
 import { stringOf } from '../base/json-fields.ts';
 import { topLevelSpan } from '../base/json-span.ts';
@@ -42,9 +44,9 @@ export interface ResultMeta {
   readonly worker?: string | undefined;
   /** The result is a reference to a large value (`large-value.ts`). */
   readonly isReference?: boolean | undefined;
-  /** The id of the unique call into which the task was merged. */
+  /** The id of the primary call, if this task was merged into one as a duplicate. */
   readonly mergedInto?: string | undefined;
-  /** The engine must not take it for the task's result (`result-copy.ts`). */
+  /** Set for a copy, which the engine must not mistake for the task's own result (`result-copy.ts`). */
   readonly isCopy?: boolean;
 }
 
@@ -89,7 +91,7 @@ export interface StoredResult {
   readonly worker: string | undefined;
   /** As in `ResultMeta`. Text that only looks like a reference is a value. */
   readonly isReference: boolean;
-  /** What the launcher reports of its stand-ins. */
+  /** What the task cleared from, or added to, the launcher's placeholders for its chain, callbacks and chord. */
   readonly cleared?: readonly Clearable[];
   readonly addedText?: JsonText;
 }
@@ -100,7 +102,7 @@ export function decodeResultMeta(text: string): Result<StoredResult, DecodeError
   return usual === undefined ? decodeAnyResult(text) : ok(usual);
 }
 
-/** How Celery's workers and ours begin a SUCCESS. */
+/** The text with which both Celery's workers and Arpeggio's begin a SUCCESS. */
 const successFirst = '{"status": "SUCCESS", "result": ';
 
 const afterValue = ', "traceback": null, "children": ';
@@ -114,8 +116,8 @@ const usualEnd = new RegExp(
 );
 
 /**
- * Reads a SUCCESS that has only the usual fields, in the usual order, by cutting its text. Nearly all results have this
- * form, and parsing them would be the operator's largest cost for a task. Undefined for every other text.
+ * Fast path: reads a SUCCESS with only the standard fields, in the standard order, by slicing its text. Nearly all
+ * results have this form, and parsing them would be the operator's largest cost per task. Undefined for any other text.
  */
 function usualSuccessOf(text: string): StoredResult | undefined {
   const valueEnd = text.startsWith(successFirst) ? text.lastIndexOf(afterValue) : -1;
@@ -234,7 +236,7 @@ function exceptionOf(status: TaskStatus, text: string, result: unknown): Excepti
   };
 }
 
-/** The arguments of an exception for people to read. A single string has no quotes. */
+/** Formats the arguments of an exception for display. A single string has no quotes. */
 export function exceptionText(messageText: JsonText | undefined): string {
   if (messageText === undefined) return '';
   const args = parsePythonJson(messageText) as unknown[];

@@ -1,6 +1,6 @@
 /*
- * What workers and clients agree on while a unique call runs: how its replacement is marked, how its state reaches the
- * merged calls, and how it is revoked for all of them.
+ * The protocol between workers and clients while the primary of a deduplicated (`unique`) call runs: how its
+ * replacement is marked, how its state reaches its duplicates, and how it is revoked for all of them.
  */
 import { entries } from '../base/json-span.ts';
 import { uniqueHeader } from './merged-call.ts';
@@ -8,19 +8,19 @@ import { decodeString } from './signature.ts';
 import type { TaskMessage } from './task-message.ts';
 
 /**
- * Header of each task in the replacement of a survivor (`self.replace`). The value is a text with a JSON list of
- * `[header, id, role]` as in `AwaitingCall`, the outermost call first: a task of a replacement may itself be a survivor
+ * Header of each task in the replacement of a primary call (`self.replace`). The value is a string with a JSON list of
+ * `[header, id, role]` as in `AwaitingCall`, the outermost call first: a task of a replacement may itself be a primary
  * that is replaced.
  */
 export const replacedCallsHeader = 'arpeggio_replaced_calls';
 
-/** The field of a merged call's stored state or result that has the id of its survivor. */
+/** The field in a duplicate's stored state or result that holds the id of its primary. */
 export const mergedIntoField = 'merged_into';
 
 /** The remote control command that revokes a call for all its callers. Its argument is `task_id`, as for `revoke`. */
 export const revokeUniqueCommand = 'revoke_unique';
 
-/** A replacement of which no task has run for this long counts as lost, and an equal call may begin. */
+/** If no task of a replacement has run for this time, the replacement counts as lost, and an equal call may start. */
 export const REPLACEMENT_LEASE_MS: number = 60 * 60_000;
 
 /** The same for a replacement of which a task was revoked. */
@@ -32,18 +32,19 @@ export const SURVIVOR_POLL_MS = 1_000;
 /** A worker stops polling its oldest idle calls beyond this number. */
 export const MAX_WATCHED_CALLS = 10_000;
 
-/** Merged calls get only the name of a state whose stored form is longer. */
+/** If the stored state of the primary is larger than this, its duplicates get only the name of the state. */
 export const MAX_COPIED_STATE_BYTES: number = 32 * 1024;
 
 /** A unique call that waits for a task. */
 export interface AwaitingCall {
-  /** The value of the survivor's `uniqueHeader`. */
+  /** The value of the primary's `uniqueHeader`. */
   readonly header: string;
-  /** The id of the survivor. */
+  /** The id of the primary. */
   readonly id: string;
   /**
-   * - `Last`: any end of the task ends the call. It is the survivor, or the last task of the replacement.
-   * - `Step`: more tasks follow, so only an end without success ends the call.
+   * How the task's outcome affects the call.
+   * - `Last`: any outcome ends the call. The task is the primary, or the last task of its replacement.
+   * - `Step`: more tasks follow, so only an unsuccessful outcome ends the call.
    * - `Member`: the task is in a chord's header. The call ends when that chord fails, after all its members have ended.
    */
   readonly role: 'Last' | 'Step' | 'Member';
@@ -51,7 +52,7 @@ export interface AwaitingCall {
 
 const roles: ReadonlySet<unknown> = new Set(['Last', 'Step', 'Member']);
 
-/** The id of the survivor that a stored state or result names. */
+/** The id of the primary that a stored state or result refers to. */
 export function mergedIntoOf(resultText: string): string | undefined {
   return resultText.includes(mergedIntoField) ? decodeString(entries(resultText)?.get(mergedIntoField)) : undefined;
 }

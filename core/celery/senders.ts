@@ -1,13 +1,18 @@
+// Finds the tasks that may have sent a canvas, from the `parent_id` and `root_id` values in its message.
 import type { TaskMessage } from './task-message.ts';
 
 const lineage = /"(?:parent_id|root_id)":\s*"([^"\\]{1,255})"/g;
 
-/** The first steps name the sender. Their callbacks, and arguments with such keys, may stand before them in the text. */
+/**
+ * Maximum number of ids to collect. The first steps name the sender, but their callbacks, and arguments with such keys,
+ * may precede them in the text.
+ */
 const mostIds = 1_000;
 
 /**
- * The ids of tasks that may have sent a canvas, themselves or through others. `send_task` names them in the headers, and
- * `arpeggio_celery` in the options of the steps. The text is only searched, because this is asked of whole backlogs.
+ * The ids of tasks that may have sent a canvas, directly or indirectly. `send_task` puts them in the headers, and
+ * `arpeggio_celery` in the options of the steps. The text is searched instead of parsed, because this runs over entire
+ * backlogs.
  */
 export function sendersOf(message: Pick<TaskMessage, 'id' | 'parentId' | 'rootId' | 'argsText'>): readonly string[] {
   const ids = new Set([message.parentId, message.rootId]);

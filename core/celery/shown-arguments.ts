@@ -3,8 +3,8 @@ import { topLevelSpan } from '../base/json-span.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 
 /**
- * What the sender of a message shows of its arguments in logs and events: Celery's headers `argsrepr` and `kwargsrepr`.
- * The message was decoded before, so it is JSON.
+ * Reads Celery's headers `argsrepr` and `kwargsrepr` from a raw message: the text that the sender wants logs and events
+ * to show for its arguments. The message must have been decoded before, so that it is known to be JSON.
  */
 export function shownArguments(raw: string): { readonly args: string; readonly kwargs: string } {
   const span = topLevelSpan(raw, 'headers');

@@ -1,9 +1,11 @@
+// Encodes and decodes Celery signatures: the serialized task calls in a message's `link`, `link_error`, `chain` and
+// `chord`.
 import { elements, entries, objectOf, quote } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { ok, type Result } from '../base/result.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
 
-/** The description of a task call, as it travels in `link`, `link_error`, `chain` and `chord`. Values stay text. */
+/** A task call. Its values stay JSON text. */
 export interface Signature {
   readonly task: string;
   /** The text of an array. */
@@ -17,7 +19,7 @@ export interface Signature {
   readonly immutable: boolean;
 }
 
-/** Creates the signature of a plain task; whatever `given` lacks is empty. */
+/** Creates the signature of a plain task. Fields that are not passed are empty. */
 export function signature(task: string, given: Partial<Omit<Signature, 'task'>> = {}): Signature {
   return {
     task,

@@ -1,11 +1,18 @@
+// Messages from the engine carry no chain, callbacks or chord, but Celery tasks may inspect or change them. So the
+// launcher gives a running task placeholders for them (`python/arpeggio_launcher/stand_ins/`), and reports with the
+// result what the task changed. This file defines the header and the result fields for that.
+
 /**
  * Our messages carry no chain, callbacks or chord. The launcher stands in for them while a task runs
  * (`python/arpeggio_launcher/request_placeholders/`), and reports beside the result what the task did with them.
  */
 
-/** Its value says how many steps and callbacks follow, their ids and results, and whether the task may add to its chord. */
+/**
+ * Message header that says how many steps and callbacks follow, their ids and results, and whether the task may add to
+ * its chord.
+ */
 export const followsHeader = 'arpeggio_follows';
-/** A field of a stored result: what the task has cleared of `chain` and `callbacks`, separated by a blank. */
+/** A field of a stored result: which of `chain` and `callbacks` the task cleared, separated by a space. */
 export const clearedField = 'arpeggio_cleared';
 /** A field of a stored result: the list of the values of the tasks that were added with `add_to_chord`. */
 export const addedField = 'arpeggio_added';

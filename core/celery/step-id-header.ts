@@ -1,11 +1,13 @@
+// Maps a message whose task id a Celery client chose (the client id) to the encoded id by which the engine knows that
+// step.
 import { elements } from '../base/json-span.ts';
 import { stringifyJson, type JsonText } from '../base/json-text.ts';
 import { decodeString } from './signature.ts';
 import type { TaskMessage } from './task-message.ts';
 
 /**
- * Header of a message whose id a Celery client gave: `[encoded id, given id]`. The given id is repeated because
- * applications copy a task's headers to other tasks, for which the header must not count.
+ * Header of such a message: `[encoded id, client id]`. The client id is repeated because applications copy a task's
+ * headers to other tasks, for which the header must be ignored.
  */
 export const stepIdHeader = 'arpeggio_step_id';
 
@@ -13,7 +15,7 @@ export function encodeStepIdHeader(encodedId: string, givenId: string): JsonText
   return stringifyJson([encodedId, givenId]);
 }
 
-/** The id by which the engine knows a message. It is the message's own id unless a Celery client gave that one. */
+/** The id by which the engine knows a message: its encoded id from the header, or else the message's own id. */
 export function stepIdOf({ id, headers }: Pick<TaskMessage, 'id' | 'headers'>): string {
   return stepIdIn(headers.get(stepIdHeader), id);
 }

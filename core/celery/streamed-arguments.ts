@@ -1,13 +1,16 @@
+// The message header and the read-ahead limits for steps with `stream`, whose tasks receive long lists as iterators
+// instead of in memory. Shared by the Node worker and the Python launcher.
+
 /**
- * Header of the message of a step with `stream`: the arguments that the task gets as iterators if they are lists. A
- * number is a place in `args`, and text is a name in `kwargs`.
+ * Lists the arguments that the task gets as iterators if they are lists. A number is a position in `args`, and a string
+ * is a name in `kwargs`.
  */
 export const streamHeader = 'arpeggio_stream';
 
 /** How a worker reads the parts of a list, in both runtimes. */
 export const listReading = {
-  /** A list that is given item by item is read ahead by about this much. One stored value is always read whole. */
+  /** Approximate read-ahead for a streamed list. A single stored value is always read in full. */
   aheadBytes: 16 * 1024 * 1024,
-  /** The most values that are fetched at the same time. Together they have at most `aheadBytes`. */
+  /** Maximum number of values that are fetched concurrently. Together they have at most `aheadBytes`. */
   atOnce: 8,
 } as const;

@@ -1,25 +1,25 @@
+// Encodes and reads the header that marks a task as a suspect. When a worker dies while running several tasks, any of
+// them may be the cause. Each is then run again alone, or with few others, until it ends or another task is found to be
+// the cause.
 import { stringifyJson, type JsonText } from '../base/json-text.ts';
 
-/**
- * A suspicion against a task. When a worker dies while it runs several tasks, any of them may be the cause. Each one is
- * a suspect until it has ended or another task is found to be the cause.
- */
+/** The worker death that a task is suspected of having caused. */
 export interface Suspicion {
   /** The worker that died, `<podUID>.<n>`. */
   readonly death: string;
-  /** How many tasks a worker may run at the same time while it runs this one, counting this one. */
+  /** Maximum number of tasks that a worker may run concurrently while it runs this one, including this one. */
   readonly atOnce: number;
 }
 
 /**
- * The suspects of one death are divided into about this many groups, and each group is tested at once. With many
- * suspects, testing one by one would take too long.
+ * The suspects of one death are divided into about this many groups, and the tasks of a group run together. With many
+ * suspects, running them one by one would take too long.
  */
 const parts = 32;
 
 /**
- * Whether a suspect has really ended, given the messages that were published at its end. A suspect that returns to its
- * queue takes the suspicion along.
+ * Whether a suspect has really ended, given the messages that were published at its end. A suspect that is requeued
+ * stays a suspect.
  */
 export function isCleared(sent: readonly { readonly text: string }[]): boolean {
   return sent.every(({ text }) => suspicionIn(text) === undefined);

@@ -1,10 +1,11 @@
+// The types of a Celery task message (protocol 2), and the names of the headers that Arpeggio adds to it.
 import type { JsonText } from '../base/json-text.ts';
 import type { Embed } from './embed.ts';
 
 /** `[hard, soft]` in seconds; null for no limit. */
 export type TimeLimit = readonly [hard: number | null, soft: number | null];
 
-/** A task message of Celery's protocol 2, as a worker sees it. Dates are ISO 8601 text. */
+/** A decoded task message, as a worker sees it. Dates are ISO 8601 text. */
 export interface TaskMessage {
   readonly id: string;
   readonly task: string;
@@ -48,7 +49,7 @@ export type TaskMessageDraft = Pick<TaskMessage, 'id' | 'task' | 'argsText' | 'k
     readonly deliveryTag: string;
     /** The name of the sender, for information only. Default: `arpeggio`. */
     readonly origin?: string;
-    /** What workers show in place of the arguments. Default: only whether there are any. */
+    /** What workers show instead of the arguments. Default: only whether there are any. */
     readonly argsrepr?: JsonText;
     readonly kwargsrepr?: JsonText;
     /** Milliseconds until `expires`. RabbitMQ enforces it, Redis ignores it. */
@@ -58,13 +59,17 @@ export type TaskMessageDraft = Pick<TaskMessage, 'id' | 'task' | 'argsText' | 'k
 /** Header of every message of a run: `<uid>/<step>/<member>`. Attempts and rounds do not change it. */
 export const keyHeader = 'arpeggio_key';
 
-/** Header of a task with `cache`: its success names the worker, so that the operator knows the image that made it. */
+/**
+ * Header of a task with `cache`: its result must name the worker, so that the operator knows which image produced it.
+ */
 export const nameWorkerHeader = 'arpeggio_name_worker';
 
 /** Header of a message that must not run again after its worker was lost: `"Fail"`. */
 export const onLostHeader = 'arpeggio_on_lost';
 
-/** Header of a message that was returned to its queue: `[retries, deliveries]`. Older workers know only this one. */
+/**
+ * Header of a requeued message: `[retries, deliveries]`. Older workers know only this header, and not `deathsHeader`.
+ */
 export const deliveriesHeader = 'arpeggio_deliveries';
 
 /**
@@ -73,14 +78,14 @@ export const deliveriesHeader = 'arpeggio_deliveries';
 export const deathsHeader = 'arpeggio_deaths';
 
 /**
- * Header of a message that was lost with its worker: the workers because of which it may be given up, as
- * `[retries, "<podUID>.<n>", …]`. The causes of their deaths are kept under these names.
+ * Header of a message that was lost with its worker: the workers whose loss counts against it, as `[retries,
+ * "<podUID>.<n>", …]`. The causes of their deaths are stored under these names.
  */
 export const lostWithHeader = 'arpeggio_lost_with';
 
 /**
- * Header of a message whose task is tried again elsewhere after so many workers died while they ran it and no other:
- * `1`. Without it a task may kill three, and is then given up.
+ * Header with the number of workers that a task may kill, while running alone, before it is retried in another queue:
+ * `1`. Without it, a task may kill three and is then not run again.
  */
 export const mostDeathsHeader = 'arpeggio_most_deaths';
 
@@ -88,15 +93,19 @@ export const mostDeathsHeader = 'arpeggio_most_deaths';
 export const suspectHeader = 'arpeggio_suspect';
 
 /**
- * Header of a message that workers passed on because they do not know its task: since when, in milliseconds since 1970.
+ * Header of a message that workers passed on because its task is not registered with them: the time of the first
+ * occurrence, in milliseconds since 1970.
  */
 export const unknownSinceHeader = 'arpeggio_unknown_since';
 
 /**
- * Header of a message that was a dead letter and was sent again: how often, and when it died for the first time, as
- * `[count, "2027-01-31T08:00:00.000Z"]`.
+ * Header of a dead letter that was sent again: how many times, and when it first became a dead letter, as `[count,
+ * "2027-01-31T08:00:00.000Z"]`.
  */
 export const sentAgainHeader = 'arpeggio_sent_again';
 
-/** Differs with each attempt of a beat to send one message to RabbitMQ. It stays when the message returns to its queue. */
+/**
+ * Header whose value differs for each attempt of a beat to send one message to RabbitMQ. It is kept when the message is
+ * requeued.
+ */
 export const beatSendingHeader = 'arpeggio_beat_copy';

@@ -1,16 +1,18 @@
+// Reads and writes the header that records since when workers have been passing a message on because its task is not
+// registered with them.
 import { entries, objectOf } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { unknownSinceHeader, type TaskMessage } from './task-message.ts';
 
-/** When a worker first passed this message on because it does not know the task, in milliseconds since 1970. */
+/** When a worker first passed this message on, in milliseconds since 1970. */
 export function unknownSinceMs({ headers }: Pick<TaskMessage, 'headers'>): number | undefined {
   const text = headers.get(unknownSinceHeader) ?? '';
   return /^\d+$/.test(text) ? Number(text) : undefined;
 }
 
 /**
- * Prepares a message to be passed on by a worker that does not know its task. The task has not begun, so the message is
- * not marked as redelivered.
+ * Adds the header, unless the message already has it. The task has not started, so the message is not marked as
+ * redelivered.
  */
 export function markUnknown(raw: string, nowMs: number): string {
   const message = entries(raw);

@@ -1,3 +1,6 @@
+// Diagnoses a stored result that is not readable JSON. It recognizes pickle, msgpack, YAML and compression, so that the
+// error can name the Celery setting to change.
+
 const json = "set result_serializer='json' in the Celery app of its worker";
 
 /** Formats other than JSON in which a result may be stored, recognized by how they begin. The first match counts. */
@@ -27,8 +30,8 @@ export function whyUnreadable(text: string): string {
 }
 
 /**
- * Whether an unreadable result still shows that its task has not ended. All formats write the name of the state in the
- * same letters.
+ * Whether an unreadable result still shows that its task has not ended. All formats contain the name of the state as
+ * plain text.
  */
 export function isUnreadableYetUnfinished(text: string): boolean {
   const head = text.slice(0, 64);

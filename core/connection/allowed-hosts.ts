@@ -1,13 +1,14 @@
+// The allowlist of hosts that the operator may connect to. Users name hosts in connection Secrets, but the operator
+// connects from its own position in the network, so this guards against server-side request forgery (SSRF).
 import ipaddr from 'ipaddr.js';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { RedisAddress } from './redis-address.ts';
 import { isSpecialAddress } from './special-address.ts';
 
 /**
- * Whether the operator may connect to a host that a Secret names. It connects from its own position in the network, so
- * an administrator lists the allowed hosts: `*` is any host except the special ones below, `*.example.com` any name
- * under a domain, `redis.prod` one host, `redis.prod:6379` one port of it. This function checks the name as written;
- * the addresses behind a name are checked when a socket connects.
+ * Whether a host matches the administrator's list: `*` is any host except the special ones below, `*.example.com` any
+ * name under a domain, `redis.prod` one host, `redis.prod:6379` one port of it. This checks the name as written; the
+ * addresses that it resolves to are checked when a socket connects.
  */
 export function isAllowedHost(address: Pick<RedisAddress, 'host' | 'port'>, allowedHosts: readonly string[]): boolean {
   return allowedHosts.some((pattern) => matches(pattern.trim().toLowerCase(), address));
@@ -20,8 +21,8 @@ function matches(pattern: string, { host, port }: Pick<RedisAddress, 'host' | 'p
 }
 
 /**
- * An address with the checks that are left for the time when a socket connects. Fails if it names a host that is not
- * allowed, as a sentence without a subject.
+ * Checks the hosts of a Redis address, including its Sentinels, and marks it with the checks that remain for connect
+ * time. The error is a clause for the caller to add a subject to.
  */
 export function allowAddress(address: RedisAddress, allowedHosts: readonly string[]): Result<RedisAddress, string> {
   const { sentinels } = address;
@@ -48,7 +49,7 @@ export function allowPlace<T extends Pick<RedisAddress, 'host' | 'port'>>(
   );
 }
 
-/** Whether an administrator listed exactly this host. It may then lead to any machine. */
+/** Whether an administrator listed exactly this host. It may then resolve to any address. */
 export function isNamedHost(address: Pick<RedisAddress, 'host' | 'port'>, allowedHosts: readonly string[]): boolean {
   return allowedHosts.some((pattern) => !pattern.trim().startsWith('*') && isAllowedHost(address, [pattern]));
 }

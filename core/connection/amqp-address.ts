@@ -1,3 +1,4 @@
+// Parses and validates the RabbitMQ URL of a connection Secret, accepting the forms that Celery accepts.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { readAccount } from './redis-url.ts';
 import { isTlsOption, refusalOfTlsOptions } from './tls-options.ts';
@@ -12,10 +13,10 @@ export interface AmqpAddress {
   readonly port: number;
   /** The virtual host; `/` unless the URL names one. */
   readonly vhost: string;
-  /** Without one, RabbitMQ's account `guest` with the password `guest` is meant, as in Celery. */
+  /** Without a username, RabbitMQ's default account `guest` with the password `guest` is used, as in Celery. */
   readonly username?: string;
   readonly password?: string;
-  /** Seconds between two heartbeats, if the URL says it. */
+  /** Heartbeat interval in seconds, if the URL sets one. */
   readonly heartbeat?: number;
   /**
    * When true, the connection is refused if the name resolves to a special address, such as the client's own machine
@@ -31,9 +32,9 @@ export function isAmqpUrl(text: string): boolean {
 }
 
 /**
- * Parses `amqp://[user[:password]@]host[:port][/vhost]`, or `amqps://` for TLS, as Celery reads it: `//` and no path both
- * mean the virtual host `/`, and `pyamqp://` and `librabbitmq://` only choose a client for `amqp://`. The error is a
- * sentence without a subject that says what is wrong and how to fix it. It never repeats any part of the URL except
+ * Parses `amqp://[user[:password]@]host[:port][/vhost]`, or `amqps://` for TLS, as Celery does: `//` and an empty path
+ * both mean the virtual host `/`, and `pyamqp://` and `librabbitmq://` only select a client for `amqp://`. The error is
+ * a clause, without a subject, that says what is wrong and how to fix it. It never repeats any part of the URL except
  * the scheme and the name of an option.
  */
 export function parseAmqpAddress(text: string): Result<AmqpAddress, string> {
@@ -70,7 +71,7 @@ function readUrl(url: URL, tls: boolean): Result<AmqpAddress, string> {
   return ok({ tls, host, port, vhost, ...account, ...heartbeat.value });
 }
 
-/** Of the options that URLs of RabbitMQ may have, `heartbeat` is the only one that has a meaning here. */
+/** Of the options that RabbitMQ URLs may have, only `heartbeat` has an effect here. */
 function readHeartbeat(url: URL): Result<Pick<AmqpAddress, 'heartbeat'>, string> {
   const other = [...url.searchParams.keys()].find((key) => key !== 'heartbeat' && !isTlsOption(key));
   if (other !== undefined || url.hash !== '') {

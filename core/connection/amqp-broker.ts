@@ -1,3 +1,5 @@
+// Parses the keys of a connection Secret that describe a RabbitMQ broker, and rejects the keys that apply only to the
+// other kind of broker.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { allowPlace } from './allowed-hosts.ts';
 import { isAmqpUrl, parseAmqpAddress, type AmqpAddress } from './amqp-address.ts';
@@ -15,7 +17,7 @@ export interface AmqpBroker {
 type Data = Readonly<Record<string, string | undefined>>;
 type Refusal = readonly [key: string, message: string];
 
-/** Keys of a connection that describe Redis lists. */
+/** The keys of a connection that apply only to a Redis broker. */
 const listKeys = ['keyPrefix', 'prioritySeparator', 'prioritySteps'];
 
 /**
@@ -71,8 +73,9 @@ function parseAllowed<T extends { readonly host: string; readonly port: number }
 }
 
 /**
- * What the keys begin with that record, in the Redis of the results, which worker has which message of a RabbitMQ.
- * Characters with a meaning in Redis patterns are escaped. The launcher of Celery pods does the same (`servers.ts`).
+ * The prefix of the in-flight record for a RabbitMQ: the keys in the results Redis that say which worker holds which
+ * message. Characters with a meaning in Redis patterns are escaped. The launcher of Celery pods does the same
+ * (`servers.ts`).
  */
 export function booksPrefix(resultKeyPrefix: string, { vhost }: Pick<AmqpAddress, 'vhost'>): string {
   const escaped = vhost.replace(/[%\s?[\]\\^\p{Cc}]/gu, encodeURIComponent).replaceAll('*', '%2A');

@@ -1,6 +1,8 @@
+// Builds the endpoint URL of S3 or STS for an AWS region.
+
 export const usualAwsDomain = 'amazonaws.com';
 
-/** The parts of AWS that have a domain of their own, by what the names of their regions begin with. */
+/** The AWS partitions that have their own domain, by the prefix of their region names. */
 export const awsDomains: Readonly<Record<string, string>> = {
   'cn-': 'amazonaws.com.cn',
   'eusc-': 'amazonaws.eu',

@@ -1,5 +1,6 @@
-// The settings with which a Celery app's clients reach the servers of a connection, as `npm run deploy` and
-// `kubectl arpeggio init` print them. The text never contains a password: it says how to read the URLs from the Secret.
+// Builds the instructions that `npm run deploy` and `kubectl arpeggio init` print for configuring a Celery app's
+// clients to reach the servers of a connection. The text never contains a password: it shows how to read the URLs from
+// the Secret.
 import type { Connection } from './connection.ts';
 
 export interface ConnectionSecret {
@@ -23,7 +24,7 @@ function urlVariablesFor({ hasOwnResultStore = false }: ConnectionSecret): reado
   return urlVariables.filter(({ key }) => key === 'broker' || !hasOwnResultStore);
 }
 
-/** `kubectl` turns arguments into a whole command line, with the user's context. */
+/** Returns the lines to print. `kubectl` turns arguments into a complete command line, with the user's context. */
 export function clientSettings(secret: ConnectionSecret, kubectl: (args: string) => string): readonly string[] {
   const { namespace, name } = secret;
   const options = transportOptions(secret);
@@ -76,7 +77,8 @@ function shellCommands(secret: ConnectionSecret, kubectl: (args: string) => stri
     const read = kubectl(`get secret ${name} -n ${namespace} -o go-template='{{base64decode .data.${key}}}'`);
     const { host, port, tls } = servers[key];
     const [, service, serviceNamespace] = /^([\w-]+)\.([\w-]+)\.svc(?:\.[\w.-]*)?$/.exec(host) ?? [];
-    // Through a forwarded port, a certificate has the wrong name, and Sentinels answer with addresses of pods.
+    // No port forwarding with TLS or Sentinels: the certificate would not match localhost, and Sentinels reply with pod
+    // addresses.
     if (service === undefined || tls || 'sentinels' in servers[key]) return `export ${variable}="$(${read})"`;
     const target = `-n ${serviceNamespace ?? ''} service/${service} :${port}`;
     if (!forwards.includes(target)) forwards.push(target);

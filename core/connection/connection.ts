@@ -1,3 +1,5 @@
+// Parses and validates a connection Secret, which says where the broker, the result store and the value store are.
+// Errors name the invalid key, and never repeat its value.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { allowAddress } from './allowed-hosts.ts';
@@ -37,8 +39,8 @@ export const connectionKeys = {
 /**
  * The content of a connection Secret. Contains passwords: never log it, never put it into a message.
  *
- * With a RabbitMQ as broker, `amqp` is its address, and `broker` and `keyPrefix` say where in the Redis of the results
- * it is recorded which worker has which message.
+ * With RabbitMQ as the broker, `amqp` is its address, and `broker` and `keyPrefix` locate the in-flight record in the
+ * results Redis.
  */
 export interface Connection {
   /** The Redis that is the broker, as workers reach it. */
@@ -60,13 +62,13 @@ export interface Connection {
   readonly resultKeyPrefix: string;
   /** How Celery applications divide queues by priority; absent when the Secret does not say. */
   readonly priorityLists?: PriorityLists;
-  /** Where large values are. Absent when the Secret names no such store. */
+  /** The value store for large values. Absent if the Secret names none. */
   readonly values?: ValueAddress;
   /** PEM. When absent, the public certificate authorities are trusted. */
   readonly ca?: string;
 }
 
-/** The invalid key, and one sentence for people that never repeats its value. */
+/** The invalid key, and a message that never repeats its value. */
 export interface ConnectionError {
   readonly key: string;
   readonly message: string;
@@ -120,7 +122,7 @@ function parseRedisConnection(
   });
 }
 
-/** RabbitMQ only carries messages. The Redis of the results records which worker has which of them. */
+/** RabbitMQ only carries messages. The results Redis records which worker holds which of them. */
 function parseAmqpConnection(
   data: Readonly<Record<string, string | undefined>>,
   rules: ConnectionRules,

@@ -1,8 +1,10 @@
+// The allowlist of S3 locations for which the operator may use its own IAM identity. Without it, any author of a Secret
+// could make the operator delete another team's objects.
 import { parseObjectPlace, type ObjectPlace } from './value-address.ts';
 
 /**
- * Whether the operator may use its own identity for a namespace's store. Any author of a Secret could otherwise make it
- * delete another team's objects. `places` are written like the key `values`, and `{namespace}` stands for the Secret's.
+ * Whether a namespace's store is within one of `locations`. They are written like the Secret's key `values`, and
+ * `{namespace}` is replaced by the Secret's namespace.
  */
 export function isIdentityPlace(store: ObjectPlace, namespace: string, places: readonly string[]): boolean {
   return places.some((text) => {
@@ -16,7 +18,7 @@ function isWithin(store: ObjectPlace, place: ObjectPlace): boolean {
   return isSameServer && `${store.url}/`.startsWith(`${place.url}/`);
 }
 
-/** What is wrong with an entry of `places`. Undefined if nothing is. */
+/** Returns the error for an invalid entry of the allowlist, or undefined if it is valid. */
 export function problemOfPlace(text: string): string | undefined {
   const place = parseObjectPlace(text.replaceAll('{namespace}', 'namespace'));
   return place.ok ? undefined : place.error;

@@ -1,12 +1,13 @@
+// Parses the URL of RabbitMQ's HTTP management API, from the key `management` of a connection Secret.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { readAccount } from './redis-url.ts';
 
-/** Where the management API of a RabbitMQ is. Contains a password: never log it, never put it into a message. */
+/** The address of the management API. Contains a password: never log it, never put it into a message. */
 export interface ManagementAddress {
   readonly tls: boolean;
   readonly host: string;
   readonly port: number;
-  /** What paths begin with, if the server has a `management.path_prefix`; without a slash at the end. */
+  /** The server's `management.path_prefix`, if it has one, without a trailing slash. */
   readonly path: string;
   /** Default: the account of the broker's URL. */
   readonly username?: string;
@@ -18,7 +19,7 @@ export interface ManagementAddress {
 const example = 'http://user:password@host:15672';
 
 /**
- * Parses `http[s]://[user[:password]@]host[:port][/path]`. The error is a sentence without a subject, and never repeats
+ * Parses `http[s]://[user[:password]@]host[:port][/path]`. The error is a clause without a subject, and never repeats
  * any part of the URL.
  */
 export function parseManagementAddress(text: string): Result<ManagementAddress, string> {

@@ -1,6 +1,8 @@
+// Finds out from the standard AWS environment variables how a pod gets temporary credentials for S3 (IRSA or EKS Pod
+// Identity), and has the advice for when that fails.
 import { awsUrlOf } from './aws-hosts.ts';
 
-/** Where a pod gets short-lived keys for S3. Its cluster says so in the variables that AWS's own clients read. */
+/** Where a pod gets its temporary credentials. */
 export type IdentitySource =
   | {
       readonly kind: 'WebIdentity';
@@ -18,7 +20,10 @@ export type IdentitySource =
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
-/** Undefined if the variables name none. A node's metadata service is never asked: its role is not the pod's. */
+/**
+ * Undefined if the variables name no source. The node's metadata service is never queried, because its role is not the
+ * pod's.
+ */
 export function identitySourceOf(env: Variables): IdentitySource | undefined {
   const given = (name: string): string | undefined => (env[name] === '' ? undefined : env[name]);
   const [role, tokenFile] = [given('AWS_ROLE_ARN'), given('AWS_WEB_IDENTITY_TOKEN_FILE')];
@@ -33,7 +38,7 @@ export function identitySourceOf(env: Variables): IdentitySource | undefined {
   return { kind: 'Container', url, tokenFile: file, token };
 }
 
-/** New keys are fetched so long before the old ones expire. */
+/** How long before their expiry credentials are renewed. */
 export const renewKeysBeforeMs = 5 * 60_000;
 
 export const noIdentity =
@@ -41,7 +46,7 @@ export const noIdentity =
 
 const tryLater = 'it is overloaded or broken; this usually passes';
 
-/** What a person can do when the issuer of keys refuses, by its code. `other` is for all other refusals. */
+/** Advice for each error code of the credential issuer. `other` covers all remaining errors. */
 export const refusalsOfIssuers = {
   InvalidIdentityToken: "add the cluster's OIDC provider to IAM, with the audience of the pod's token",
   ExpiredTokenException: "the pod's token has expired: see to the clock and the kubelet of its node",

@@ -4,8 +4,8 @@ import { usualPriorityLists, type PriorityLists } from '#core/celery/queue-key.t
 const steps = /^\[?\s*0(\s*,\s*[1-9])*\s*\]?$/;
 
 /**
- * Reads from a connection how Celery applications divide queues into lists; undefined when the connection does not say.
- * An error names the key and the expected value.
+ * Parses the keys `prioritySeparator` and `prioritySteps` of a connection Secret, which say how Celery apps split a
+ * Redis queue into one list per priority. Undefined if neither is set. An error names the key and the expected value.
  */
 export function parsePriorityLists({
   prioritySeparator,

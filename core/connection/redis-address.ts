@@ -1,3 +1,4 @@
+// Parses the Redis URLs of a connection Secret into addresses, including TLS and Sentinel forms.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { readRedisUrl, type RedisPlace } from './redis-url.ts';
 import { readSentinelUrls, type SentinelSettings, type Sentinels } from './sentinels.ts';
@@ -14,8 +15,8 @@ export interface RedisAddress extends RedisPlace {
    */
   readonly isGuarded?: true;
   /**
-   * The Sentinels that name the server at each connection. `host` and `port` are then those of the first Sentinel, and
-   * the rest is about the server.
+   * The Sentinels that are asked for the master on each connect. `host` and `port` are then those of the first
+   * Sentinel, and the other fields describe the master.
    */
   readonly sentinels?: Sentinels;
 }
@@ -36,7 +37,7 @@ const refusedSchemes: Readonly<Record<string, string>> = {
 
 /**
  * Parses `redis://[user[:password]@]host[:port][/db]`, `rediss://` for TLS, or `sentinel://` URLs, which also need the
- * settings of the Sentinels. The error is a sentence without a subject that says what is wrong and how to fix it. It
+ * settings of the Sentinels. The error is a clause, without a subject, that says what is wrong and how to fix it. It
  * never repeats any part of the URL except the scheme.
  */
 export function parseRedisAddress(text: string, sentinels: SentinelSettings = {}): Result<RedisAddress, string> {

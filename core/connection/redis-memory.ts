@@ -1,4 +1,7 @@
-/** Derives from readings of a Redis server's `INFO` how full the server is, and when it will be full. */
+// Tracks the memory usage of a Redis server from successive readings of `INFO`, to warn when it is nearly full and to
+// estimate when it will be full.
+
+/** The memory figures from one `INFO` reply. */
 
 import type { RedisMemoryReason } from '../resources/redis-memory-reasons.ts';
 
@@ -36,7 +39,10 @@ export interface ServerMemory {
 export const WARNING_RATIO = 0.8;
 /** A warning ends only below this ratio, so that a usage around the threshold does not flap. */
 const RECOVERY_RATIO = 0.78;
-/** A server at its limit accepts and refuses writes in turn. It counts as full for this long after a refusal. */
+/**
+ * A server at its limit alternates between accepting and refusing writes. It counts as full for this time after a
+ * refusal.
+ */
 const FULL_HOLD_MS = 30_000;
 const MIN_GROWTH_SPAN_MS = 15_000;
 const HISTORY_MS = 15 * 60_000;

@@ -1,7 +1,8 @@
+// Parses a single `redis://`, `rediss://` or `sentinel://` URL. `redis-address.ts` and `sentinels.ts` build on it.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { isTlsOption, refusalOfTlsOptions } from './tls-options.ts';
 
-/** Where a server is, and the account and the database to use there, as a URL says it. */
+/** The host, port, database and account in a URL. */
 export interface RedisPlace {
   readonly host: string;
   readonly port: number;
@@ -10,7 +11,7 @@ export interface RedisPlace {
   readonly password?: string;
 }
 
-/** For the errors: a URL as it should be written. */
+/** What differs between schemes: an example URL for error messages, and the default port. */
 interface UrlForm {
   readonly example: string;
   readonly defaultPort: number;
@@ -19,8 +20,8 @@ interface UrlForm {
 const maxDb = 1023;
 
 /**
- * Reads `scheme://[user[:password]@]host[:port][/db]`. The error is a sentence without a subject that says what is wrong
- * and how to fix it. It never repeats any part of the URL except the name of a known option.
+ * Parses `scheme://[user[:password]@]host[:port][/db]`. The error is a clause, without a subject, that says what is
+ * wrong and how to fix it. It never repeats any part of the URL except the name of a known option.
  */
 export function readRedisUrl(text: string, { example, defaultPort }: UrlForm): Result<RedisPlace, string> {
   if (!URL.canParse(text)) {
@@ -49,7 +50,7 @@ function refusalOfOptions(url: URL): string | undefined {
   return 'has options behind ? or #, of which only ssl_cert_reqs=required is taken; TLS is chosen by rediss:// and trusted through the key ca.crt';
 }
 
-/** The account of a URL. Undefined if a `%` begins no `%xx`. */
+/** The username and password of a URL. Undefined if their percent-encoding is invalid. */
 export function readAccount(url: URL): Pick<RedisPlace, 'username' | 'password'> | undefined {
   const username = decodePart(url.username);
   const password = decodePart(url.password);

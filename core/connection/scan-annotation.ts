@@ -1,5 +1,5 @@
 /**
- * Set to `"true"` on a connection Secret whose account lacks SCAN on purpose, it turns off the warning about that. It is
- * no key of the Secret, because earlier releases refuse keys that they do not know.
+ * Annotation for a connection Secret. With the value `"true"`, it turns off the warning that the Redis account may not
+ * run SCAN. It is not a key of the Secret, because earlier releases reject unknown keys.
  */
 export const ignoreScanDeniedAnnotation = 'arpeggio.dev/ignore-scan-denied';

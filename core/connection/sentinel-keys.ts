@@ -1,3 +1,4 @@
+// Parses and validates the keys of a connection Secret that configure Redis Sentinel.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { SentinelSettings } from './sentinels.ts';
 
@@ -16,7 +17,7 @@ export const sentinelKeys = {
 type Data = Readonly<Record<string, string | undefined>>;
 type Refusal = readonly [key: string, error: string];
 
-/** What the keys say about the Sentinels of the broker and of the results. An error names the key and the way out. */
+/** Returns the Sentinel settings for the broker and for the results. An error names the key and says how to fix it. */
 export function parseSentinelKeys(
   data: Data,
 ): Result<{ readonly broker: SentinelSettings; readonly results: SentinelSettings }, Refusal> {
@@ -40,7 +41,7 @@ export function parseSentinelKeys(
 
 function refusalOf(data: Data): Refusal | undefined {
   for (const key of ['masterName', 'resultMasterName']) {
-    // Sentinel takes no other names.
+    // Sentinel accepts no other characters in a master name.
     if (!/^[\w.-]+$/.test((data[key] ?? 'x').trim())) {
       return [key, 'is no name that a Sentinel knows; it has letters, digits and . - _, such as mymaster'];
     }

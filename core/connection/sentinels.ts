@@ -1,9 +1,10 @@
+// Parses Celery's `sentinel://` URLs into the address of a Redis whose master is discovered through Redis Sentinel.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { readRedisUrl, type RedisPlace } from './redis-url.ts';
 
-/** What the keys of a Secret say about the Sentinels, in addition to the URLs. */
+/** The Sentinel settings from the keys of a Secret, in addition to the URLs. */
 export interface SentinelSettings {
-  /** The name under which the Sentinels watch the server. */
+  /** The master name under which the Sentinels monitor the server. */
   readonly master?: string;
   readonly username?: string;
   readonly password?: string;

@@ -1,3 +1,5 @@
+// Recognizes loopback, link-local and cloud metadata addresses. The operator refuses to connect to them unless an
+// administrator lists the host by name (`allowed-hosts.ts`).
 import ipaddr from 'ipaddr.js';
 
 const specialIpv4 = [

@@ -1,6 +1,9 @@
+// Validates the `ssl_*` options in Celery-style URLs. Arpeggio always verifies the server's certificate, so it accepts
+// only the options that ask for exactly that.
+
 /**
- * Options of Celery's URLs that ask for what a connection with TLS does anyway, with the values that mean that. To a
- * client, Python's `optional` is the same as `required`.
+ * The options, with their values, that ask for what a TLS connection does anyway. For a client, Python's `optional` is
+ * the same as `required`.
  */
 const asAlways: Readonly<Record<string, RegExp>> = {
   ssl_cert_reqs: /^(cert_)?(required|optional)$/i,
@@ -12,8 +15,8 @@ export function isTlsOption(name: string): boolean {
 }
 
 /**
- * Why the `ssl_` options of a URL cannot be followed, as a sentence without a subject. Undefined if they change nothing.
- * `tlsScheme` is the scheme that the URL needs for them.
+ * Returns why the `ssl_` options of a URL are not supported, as a clause without a subject. Undefined if they change
+ * nothing. `tlsScheme` is the scheme that the URL needs for them.
  */
 export function refusalOfTlsOptions(url: URL, tlsScheme: string): string | undefined {
   const options = [...url.searchParams].filter(([name]) => isTlsOption(name));

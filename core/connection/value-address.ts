@@ -1,9 +1,11 @@
+// Parses the keys of a connection Secret that name the value store: the S3 bucket or the volume in which large
+// arguments and results are stored.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { allowPlace } from './allowed-hosts.ts';
 import { awsUrlOf } from './aws-hosts.ts';
 import { parseValueVolume, type ValueVolume } from './value-volume.ts';
 
-/** Where large values are. May contain a secret: never log it, never put it into a message. */
+/** The address of a value store. May contain a secret: never log it, never put it into a message. */
 export type ValueAddress = ObjectStoreAddress | ValueVolume;
 
 export interface ObjectStoreAccount {
@@ -13,14 +15,14 @@ export interface ObjectStoreAccount {
 
 /** A bucket of S3, or of another server that speaks its protocol. */
 export interface ObjectStoreAddress extends ObjectStoreAccount {
-  /** Names the place in references, without account or options: `s3://bucket/prefix`. */
+  /** Identifies the store in references, without account or options: `s3://bucket/prefix`. */
   readonly url: string;
   readonly tls: boolean;
   readonly host: string;
   readonly port: number;
   readonly region: string;
   readonly bucket: string;
-  /** What the names of objects begin with. Empty, or without a slash at both ends. */
+  /** The prefix of object names, with no leading or trailing slash. May be empty. */
   readonly prefix: string;
   /** Each pod uses its own identity (`pod-identity.ts`). The keys of the account are empty then. */
   readonly isByIdentity?: true;
@@ -42,7 +44,7 @@ type Data = Readonly<Partial<Record<keyof typeof valueKeys, string | undefined>>
 const example = 's3://bucket/prefix?endpoint=https://host:9000&region=us-east-1';
 const usualRegion = 'us-east-1';
 
-/** Reads these keys. Resolves to undefined if the Secret has none of them. Errors never repeat a secret. */
+/** Parses these keys. Returns undefined if the Secret has none of them. Errors never repeat a secret. */
 export function parseValueAddress(
   data: Data,
   allowedHosts: readonly string[] | undefined,
@@ -89,7 +91,7 @@ function refusalOfAccount(
 
 export type ObjectPlace = Omit<ObjectStoreAddress, 'accessKey' | 'secretKey'>;
 
-/** Reads the URL of an object store. The error is a sentence without a subject. */
+/** Parses the URL of an object store. The error is a clause without a subject. */
 export function parseObjectPlace(text: string): Result<ObjectPlace, string> {
   if (!URL.canParse(text) || !/^s3:\/\//i.test(text))
     return fail(`is no URL of an object store or a volume; write ${example}, or volume://CLAIM`);

@@ -1,8 +1,11 @@
+// Classifies the errors of an S3-compatible value store as permanent or transient, and has the advice that users see
+// for each. The Python launcher gets the same tables through generated code.
+
 const full = 'it is full: enlarge it, or delete Workflows that have ended';
 const otherRegion = "name the bucket's region in the key values, with ?region=";
 const closed = 'AWS has closed the account or the bucket; ask its support';
 
-/** What a person can do about an error of an object store, by its code up to the first dot. */
+/** Advice for each error code of an object store, up to the code's first dot. */
 export const refusalsOfStores: Readonly<Record<string, string>> = {
   NoSuchBucket: 'make the bucket, or name another one in the key values',
   AccessDenied:
@@ -25,16 +28,16 @@ export const refusalsOfStores: Readonly<Record<string, string>> = {
   QuotaExceeded: full,
 };
 
-/** About a value that is not in its place. */
+/** The message for a value that is missing from the store. */
 export const goneValue = 'is not there any more: a person or a lifecycle rule deleted it; create the Workflow again';
 
-/** For other codes: of failures of the store itself, and of requests that it refuses. */
+/** Advice for all other codes: for failures of the store itself, and for requests that it rejects. */
 export const otherRefusals = {
   ofStore: 'it is overloaded or broken, or the network to it is slow',
   ofRequest: 'see to the key values of the connection, and to the rights of its account',
 } as const;
 
-/** These have the status of a refusal, and the same request may well succeed the next time. */
+/** Codes that come with a 3xx or 4xx status although a retry may succeed. */
 export const passingCodes: readonly string[] = [
   'RequestTimeout',
   'IncompleteBody',
@@ -43,7 +46,10 @@ export const passingCodes: readonly string[] = [
   'KMS.ThrottlingException',
 ];
 
-/** What an error of an object store means. `failure_of` in the launcher's `object_store.py` decides in the same way. */
+/**
+ * Returns the advice for an error, and whether it is permanent (`isRefusal`). `failure_of` in the launcher's
+ * `object_store.py` must decide in the same way.
+ */
 export function judgeStoreError(status: number, code = ''): { readonly wayOut: string; readonly isRefusal: boolean } {
   const isRefusal = status < 500 && status !== 408 && status !== 429 && !passingCodes.includes(code);
   const name = isRefusal ? code.replace(/\..*/, '') : code;
@@ -51,7 +57,10 @@ export function judgeStoreError(status: number, code = ''): { readonly wayOut: s
   return { wayOut: known ?? otherRefusals[isRefusal ? 'ofRequest' : 'ofStore'], isRefusal };
 }
 
-/** In the failure of a task whose worker did not find the results that a range names. The operator acts on these words. */
+/**
+ * Part of the error of a task whose worker did not find the results that a range refers to. The operator matches this
+ * exact text.
+ */
 export const goneResults = 'results of its list are not in the Redis of the run';
 
 export const unreadResults = 'an argument cannot be had';

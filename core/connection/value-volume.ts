@@ -1,11 +1,13 @@
+// Parses a `volume://` URL, which makes a PersistentVolumeClaim the value store of a connection, and explains the file
+// system errors that workers can get from it.
 import { fail, ok, type Result } from '#core/base/result.ts';
 
 /** A PersistentVolumeClaim for large values, in the namespace of the connection. Worker pods mount it. */
 export interface ValueVolume {
-  /** Names the place in references: `volume://claim/folder`. */
+  /** Identifies the store in references: `volume://claim/folder`. */
   readonly url: string;
   readonly claim: string;
-  /** The folder within the volume. Empty, or without a slash at both ends. */
+  /** The folder within the volume, with no leading or trailing slash. May be empty. */
   readonly folder: string;
 }
 
@@ -14,7 +16,7 @@ export const valueVolumePath = '/etc/arpeggio/values';
 
 const shape = /^volume:\/\/([a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?)((?:\/[A-Za-z0-9_.-]+){0,8})\/?$/i;
 
-/** Reads such a URL. Undefined if the text has another scheme. */
+/** Returns undefined if the URL has another scheme. */
 export function parseValueVolume(text: string): Result<ValueVolume, string> | undefined {
   if (!/^volume:/i.test(text)) return undefined;
   const [, claim = '', path = ''] = shape.exec(text) ?? [];
@@ -27,7 +29,7 @@ export function parseValueVolume(text: string): Result<ValueVolume, string> | un
 const full = { says: 'is full: enlarge it, or delete Workflows that have ended', isRefusal: false };
 const closed = { says: 'may not be used by this worker: let the group 65532 write to its top folder', isRefusal: true };
 
-/** What is wrong with a volume, by the system's code, and whether it stays wrong until a person does something. */
+/** For each errno code: the message, and whether the error is permanent until a person intervenes (`isRefusal`). */
 export const volumeTroubles: Readonly<Record<string, { readonly says: string; readonly isRefusal: boolean }>> = {
   ENOSPC: full,
   EDQUOT: full,

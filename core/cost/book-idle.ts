@@ -1,40 +1,48 @@
+// Cost accounting for the idle time of worker pods. Idle time is charged to the run that a pod waited for, or else
+// counted as unclaimed or unknown. The accounts of pods that have ended are closed here too.
 import type { Charges } from './charges.ts';
 import { costLimits } from './cost-limits.ts';
 import { Booking, type Hold, type PodAccount, type PodSize } from './pod-account.ts';
 
-/** What the operator sees of a pod that has or had a node. */
+/** What the operator observes of a pod that is or was scheduled on a node. */
 export interface SeenPod extends PodSize {
-  /** From when its time counts, if it has no account. */
+  /** From when its time is counted, if it has no account yet. */
   readonly sinceMs: number;
-  /** Undefined while it holds its node. */
+  /** Undefined while it occupies its node. */
   readonly endedAtMs: number | undefined;
-  /** Whether its lease says that it runs a task, or cannot be read. */
+  /** Whether its lease says that it is running a task, or cannot be read. */
   readonly mayBeBusy: boolean;
-  /** Whether its lease ever said that it has run a task. */
+  /** Whether its lease has ever said that it ran a task. */
   readonly hasWorked: boolean;
 }
 
 export interface IdleBooks {
   readonly charges: Charges;
-  /** All notes that were written before this time are booked. */
+  /** All attempt events that were written before this time have been charged. */
   readonly nowMs: number;
   /** Undefined for a pod that no longer exists. */
   readonly podNamed: (pod: string) => SeenPod | undefined;
   readonly holdsOf: (pool: string) => readonly Hold[];
-  /** In doubt it is. */
+  /** Whether a run is still live. True when in doubt. */
   readonly isLive: (run: string) => boolean;
-  /** When the record last dropped notes that nobody had read. 0 if it never did. */
+  /** When the attempt record last dropped unread events. 0 if it never did. */
   readonly overflowedAtMs: number;
 }
 
-/** A task that began so long ago shows in a note, or in the lease if it blocks the thread that writes notes. */
+/**
+ * Within this time a task that has begun shows in an attempt event, or in the lease if it blocks the thread that writes
+ * events.
+ */
 const heardWithinMs = 15_000;
-/** The same without such a task. The end of a hold cannot wait longer, because its run may have ended. */
+/**
+ * Within this time a task that does not block that thread shows in an event. The end of a hold cannot wait longer,
+ * because its run may have ended.
+ */
 const notedWithinMs = 500;
 
 /**
- * Books the idle time of pods as far as no later task can claim it. `accounts` has all pods of a pool whose holds have
- * changed. In the result, an account that is no longer needed is undefined.
+ * Charges the idle time of pods, up to the point before which no later task can claim it. `accounts` must have all pods
+ * of a pool whose holds have changed. In the result, an account that is no longer needed is undefined.
  */
 export function bookIdle(
   accounts: ReadonlyMap<string, PodAccount>,
@@ -58,7 +66,10 @@ export function bookIdle(
   return next;
 }
 
-/** Notes until when the operator has seen the pod. If the next operator does not find the pod, it counts until then. */
+/**
+ * Records until when the operator has seen the pod. If the next operator does not find the pod, its time is counted
+ * until then.
+ */
 export function withSight(name: string, account: PodAccount, { podNamed, nowMs }: IdleBooks): PodAccount {
   const pod = podNamed(name);
   return pod === undefined ? account : { ...account, seenAtMs: Math.min(nowMs, pod.endedAtMs ?? nowMs) };
@@ -67,18 +78,18 @@ export function withSight(name: string, account: PodAccount, { podNamed, nowMs }
 interface LookedAt {
   readonly name: string;
   readonly account: PodAccount;
-  /** Infinity while the pod holds its node. */
+  /** Infinity while the pod occupies its node. */
   readonly goneAtMs: number;
-  /** Its worker runs tasks and notes none. */
+  /** Whether its worker runs tasks without reporting attempt events. */
   readonly isMute: boolean;
-  /** Also true for a mute worker: its time is unknown whatever it does. */
+  /** Also true for a worker that reports no events, whose time is unknown whatever it does. */
   readonly isIdle: boolean;
 }
 
 function lookAt(name: string, stored: PodAccount, { podNamed, nowMs, overflowedAtMs }: IdleBooks): LookedAt {
   const pod = podNamed(name);
   const account = { ...stored, unknownUntilMs: Math.max(stored.unknownUntilMs, overflowedAtMs), seenAtMs: nowMs };
-  // It went while no operator watched, and counts as far as one has seen it.
+  // The pod was deleted while no operator was watching, so its time is counted until it was last seen.
   if (pod === undefined)
     return { name, account, goneAtMs: Math.min(stored.seenAtMs, nowMs - 1), isMute: false, isIdle: false };
   const isMute = stored.lastRun === undefined && pod.hasWorked;
@@ -86,7 +97,7 @@ function lookAt(name: string, stored: PodAccount, { podNamed, nowMs, overflowedA
   return { name, account, goneAtMs: pod.endedAtMs ?? Infinity, isMute, isIdle };
 }
 
-/** The time after the last note is unknown if a task was running then. */
+/** Closes the account of a pod that has ended. The time after its last event is unknown if a task was running then. */
 function closed({ account, goneAtMs, isMute }: LookedAt, { charges }: IdleBooks): PodAccount {
   const booking = new Booking(account, charges);
   if (account.running > 0 || isMute) booking.account.unknownUntilMs = goneAtMs;
@@ -107,7 +118,10 @@ function settled({ account, isMute }: LookedAt, heldFor: Hold | undefined, books
   return booking.account;
 }
 
-/** A pod stays with its run. The other holds go to the pods that have been idle for the shortest time. */
+/**
+ * Assigns holds to idle pods. A pod keeps the hold that it has, and the other holds go to the pods that have been idle
+ * for the shortest time.
+ */
 function assignHolds(pods: readonly LookedAt[], holds: readonly Hold[]): ReadonlyMap<string, Hold> {
   const [left, assigned] = [[...holds], new Map<string, Hold>()];
   for (const { name, account } of pods) {

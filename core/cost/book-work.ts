@@ -1,3 +1,6 @@
+// Cost accounting for the busy time of a worker pod: charges its slot and GPU time to the attempts that it ran,
+// according to the worker's attempt events. Corrects for a skewed worker clock, and counts time as unknown where events
+// are missing.
 import { noteLimits } from '../attempts/attempt-note.ts';
 import type { FollowedWorker } from '../attempts/fold/follow-worker.ts';
 import type { BegunAttempt, EndedAttempt } from '../attempts/fold/recorded-attempt.ts';
@@ -6,10 +9,10 @@ import type { Charges } from './charges.ts';
 import { hearBatches } from './heard-batches.ts';
 import { Booking, type PodAccount, type Span } from './pod-account.ts';
 
-/** What one turn of the fold has learnt of one worker. */
+/** What one pass of the aggregator has read about one worker. */
 export interface PodWork {
   readonly before: Pick<FollowedWorker, 'serial' | 'startedAtMs'> | undefined;
-  /** Empty if the worker was silent, and its attempts were given up. */
+  /** Empty if the worker was unresponsive and its attempts were abandoned. */
   readonly batches: readonly NoteBatch[];
   readonly running: readonly BegunAttempt[];
   readonly ended: readonly EndedAttempt[];
@@ -18,16 +21,16 @@ export interface PodWork {
 export interface Books {
   readonly charges: Charges;
   readonly nowMs: number;
-  /** Undefined for a run that the operator does not know. */
+  /** Returns when a run started, or undefined if the operator does not know the run. */
   readonly startOfRun: (run: string) => number | undefined;
 }
 
-/** A smaller difference between two clocks cannot be told from a slow write. */
+/** A smaller clock skew cannot be distinguished from a slow write. */
 const skewMs = 5_000;
 
 /**
- * Books the attempts of one pod, those that still run up to the last word of its worker.
- * After a gap in the notes these wait for their end or for a roll call.
+ * Charges the attempts of one pod. Running attempts are charged up to the worker's last report. After a gap in the
+ * events, they are not charged further until they end or a snapshot confirms them.
  */
 export function bookWork(before: PodAccount, work: PodWork, books: Books): PodAccount {
   const { charges, nowMs } = books;
@@ -40,7 +43,7 @@ export function bookWork(before: PodAccount, work: PodWork, books: Books): PodAc
   const add = ({ id, stepId = id, task, beganAtMs }: BegunAttempt, endMs: number): void => {
     const fromMs = Math.max(before.bookedUntilMs, beganAtMs + shiftMs);
     const untilMs = Math.max(fromMs, Math.min(endMs, mostMs) + shiftMs);
-    // A note with a time far ahead would stop all booking until then.
+    // An event with a time far in the future would block all accounting until then.
     if (untilMs <= Math.max(before.bookedUntilMs, nowMs + 2 * skewMs))
       spans.push({ charge: charges.ofAttempt(stepId, task), fromMs, untilMs, slotMark: 0, gpuMark: 0 });
   };
@@ -59,7 +62,7 @@ export function bookWork(before: PodAccount, work: PodWork, books: Books): PodAc
   const doubtedAtMs = running.length > 0 ? heard.doubtedAtMs : undefined;
   if (doubtedAtMs !== undefined) unknownUntilMs = Math.max(unknownUntilMs, Math.min(nowMs, lastMs + shiftMs));
   for (const attempt of running) add(attempt, doubtedAtMs === undefined ? lastMs : lastBefore(sureAtMs, Infinity));
-  // Notes may have waited while their pod went.
+  // Events may have remained unread until after their pod was deleted.
   const seenAtMs = Math.max(before.seenAtMs, Math.min(nowMs, lastMs + shiftMs));
   const booking = new Booking(
     { ...before, shiftMs, unknownUntilMs, doubtedAtMs, seenAtMs, running: running.length },
@@ -69,14 +72,14 @@ export function bookWork(before: PodAccount, work: PodWork, books: Books): PodAc
   return booking.account;
 }
 
-/** 0 if there is none. */
+/** Returns the last time before `beforeMs`, or 0 if there is none. */
 function lastBefore(times: readonly number[], beforeMs: number): number {
   return times.findLast((atMs) => atMs < beforeMs) ?? 0;
 }
 
 /**
- * Up to when all attempts are known. After a full batch the next turn may bring more of the same write. These began after
- * its last note, so nothing later than that is booked.
+ * Returns the time up to which all attempts are known. After a full batch, the next pass may read more events of the
+ * same write. Those attempts began after the batch's last event, so nothing later than that is charged.
  */
 function reachOf(last: NoteBatch | undefined): { readonly heardUntilMs: number; readonly mostMs: number } {
   if (last === undefined || last.notes.length < noteLimits.inBatch)
@@ -85,7 +88,10 @@ function reachOf(last: NoteBatch | undefined): { readonly heardUntilMs: number; 
   return { heardUntilMs: mostMs, mostMs };
 }
 
-/** A batch is written neither in the future nor in a time that is booked. If it says so, the worker's clock is wrong. */
+/**
+ * Returns the correction for the worker's clock. A batch cannot have been written in the future or in a period that is
+ * already charged, so such a timestamp shows that the clock is wrong.
+ */
 function shiftOf({ shiftMs, bookedUntilMs, slots }: PodAccount, last: NoteBatch | undefined, nowMs: number): number {
   if (last === undefined || last.atMs === 0) return shiftMs;
   const atMs = last.atMs + shiftMs;

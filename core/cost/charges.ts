@@ -1,3 +1,5 @@
+// The units of cost accounting: milliseconds of slots and GPUs, summed per step of a run, per task name and per pool.
+// `Charges` collects what one pass of the aggregator has charged, before it is added to the totals in Redis.
 import { decodeTaskId } from '../base/task-id.ts';
 
 /** Milliseconds of slots and of GPUs, running and idle. */
@@ -8,20 +10,20 @@ export interface Use {
   gpuIdleMs: number;
 }
 
-/** The use of one step of a run, or of the plain tasks of one name. */
+/** The usage of one step of a run, or of all plain tasks (those outside runs) with one name. */
 export interface Charge extends Use {
-  /** The `run48`. Empty for plain tasks. */
+  /** The run id (`run48`). Empty for plain tasks. */
   readonly run: string;
   readonly step: number;
   readonly task: string;
 }
 
-/** Each millisecond of a pod belongs to exactly one of these parts. */
+/** Each millisecond of a pod belongs to exactly one of these categories. */
 export const costParts = ['runs', 'runsIdle', 'plainTasks', 'unclaimed', 'unknown'] as const;
 
 export type CostPart = (typeof costParts)[number];
 
-/** The milliseconds of the pods of one pool. */
+/** The milliseconds of the pods of one pool, by category. */
 export interface PoolUse {
   readonly slots: Record<CostPart, number>;
   readonly gpus: Record<CostPart, number>;
@@ -32,7 +34,10 @@ export function emptyPoolUse(): PoolUse {
   return { slots: { ...parts }, gpus: { ...parts } };
 }
 
-/** Returns `sum`, which it has changed. `more` may come from Redis, where anybody may have written. */
+/**
+ * Adds `more` to `sum` in place, and returns `sum`. `more` is validated, because it may come from Redis, where others
+ * can write.
+ */
 export function addPoolUse(sum: PoolUse, more: Partial<PoolUse> | undefined): PoolUse {
   for (const part of costParts) {
     sum.slots[part] += amountIn(more?.slots?.[part]);
@@ -41,7 +46,7 @@ export function addPoolUse(sum: PoolUse, more: Partial<PoolUse> | undefined): Po
   return sum;
 }
 
-/** 0 for anything but a number that can be a time. */
+/** Returns the value if it is a valid number of milliseconds, otherwise 0. */
 export function amountIn(value: unknown): number {
   return typeof value === 'number' && value > 0 && value <= Number.MAX_SAFE_INTEGER ? value : 0;
 }
@@ -57,22 +62,22 @@ export function emptyCharge(run: string, step: number, task: string): Charge {
   return { run, step, task, slotMs: 0, slotIdleMs: 0, gpuMs: 0, gpuIdleMs: 0 };
 }
 
-/** Ids that agree in so many characters belong to the same step of the same run. */
+/** Encoded ids that share a prefix of this length belong to the same step of the same run. */
 const stepCharacters = 26;
-/** The place of the version in a UUID. */
+/** The index of the version digit in a UUID. */
 const versionAt = 14;
 
-/** What one turn of the fold has booked in one namespace. */
+/** What one pass of the aggregator has charged in one namespace. */
 export class Charges {
   /** By `run48` and step. */
   readonly runs = new Map<string, Map<number, Charge>>();
   /** By the name of the pool. */
   readonly pools = new Map<string, PoolUse>();
   readonly #plain = new Map<string, Charge>();
-  /** The members of a map follow each other by the thousand, so the id of only the first one is decoded. */
+  /** Caches the last decoded id, because the members of a map arrive by the thousand and belong to the same step. */
   #last: { readonly start: string; readonly charge: Charge } | undefined;
 
-  /** The charge to which an attempt with this id adds. */
+  /** Returns the charge to which an attempt with this id is added. */
   ofAttempt(id: string, task: string): Charge {
     if (id[versionAt] !== '8') return this.#ofPlain(task);
     if (this.#last !== undefined && id.startsWith(this.#last.start)) return this.#last.charge;
@@ -96,7 +101,7 @@ export class Charges {
     return use;
   }
 
-  /** The use of steps and plain tasks together, by the name of the task. */
+  /** Returns the usage of steps and plain tasks together, by task name. */
   byTask(): ReadonlyMap<string, Use> {
     const sums = new Map<string, Use>();
     for (const charges of [this.#plain, ...this.runs.values()]) {

@@ -1,7 +1,9 @@
+// The table columns in which `kubectl get -o wide` shows the cost of a run: seconds of slots and GPUs, running and
+// idle.
 import type { Column } from '../queue-contents/table.ts';
 import type { ShownUse } from '../resources/cost.ts';
 
-/** The columns that `-o wide` has for the cost of a run, each with its place in `status.cost`. */
+/** The name of each column, its path in `status.cost`, and its description. */
 export const costCells = [
   ['Slot-Seconds', 'slotSeconds', 'running', 'Seconds of slots in which its tasks ran.'],
   ['Slot-Idle', 'slotSeconds', 'idle', 'Seconds of slots whose pod started or waited for it.'],

@@ -1,24 +1,27 @@
+// The intervals and retention limits of cost accounting, which attributes the slot and GPU time of worker pods to runs
+// and pools.
+
 const minuteMs = 60_000;
 
 export const costLimits = {
-  /** A run is charged with at most so much idle time before one task. */
+  /** Maximum idle time before one task that is charged to the task's run. */
   claimMs: 30 * minuteMs,
-  /** The time of idle pods is booked so often. */
+  /** Interval at which the time of idle pods is charged. */
   settleEveryMs: minuteMs,
-  /** A worker that is heard of again within this time after its pod has gone is not counted twice. */
+  /** How long the account of a deleted pod is retained, so that late events of its worker are not counted twice. */
   closedKeptMs: 60 * minuteMs,
-  /** The costliest steps of a run that are kept, and those that are shown. */
+  /** How many of a run's most expensive steps are stored, and how many are shown. */
   keptSteps: 200,
   shownSteps: 50,
-  /** The sums of pools are kept for so many days. */
+  /** Number of days for which the totals of pools are retained. */
   days: 93,
-  /** A run that took less, or used less, gets no numbers in its status. */
+  /** A run that took less time or used less than this gets no cost in its status. */
   momentMs: 1_000,
 } as const;
 
 export const dayMs = 24 * 60 * minuteMs;
 
-/** The number of the day in UTC that has this time. */
+/** Returns the UTC day that contains `atMs`, in days since 1970. */
 export function dayOf(atMs: number): number {
   return Math.floor(atMs / dayMs);
 }

@@ -1,17 +1,20 @@
+// Checks the sequence numbers of a worker's batches of attempt events for cost accounting: drops duplicates, and finds
+// gaps. After a gap it is uncertain which attempts are still running, until the worker's next snapshot lists them.
 import { rollCallTakesMs, type FollowedWorker } from '../attempts/fold/follow-worker.ts';
 import type { NoteBatch } from '../attempts/note-batch.ts';
 
-/** What the batches of one turn say about the notes of their worker. Times are those of the worker's clock. */
+/** The result of checking the batches that one pass has read from a worker. Times are by the worker's clock. */
 export interface HeardBatches {
-  /** Without those that were read before. */
+  /** The batches, without those that were read before. */
   readonly batches: readonly NoteBatch[];
-  /** When the last batch was written before which notes are missing. */
+  /** When the last batch that follows a gap was written. */
   readonly gapEndMs: number;
   /**
-   * The end of the last gap, until a roll call has followed it. An attempt that seems to run may have ended in that gap.
+   * The end of the last gap, until a snapshot has followed it. An attempt that seems to be running may have ended in
+   * that gap.
    */
   readonly doubtedAtMs: number | undefined;
-  /** The times of the batches that were written without that doubt. */
+  /** The times of the batches that were written while `doubtedAtMs` was unset. */
   readonly sureAtMs: readonly number[];
 }
 
@@ -39,7 +42,10 @@ function followsGap({ serial, lostSinceMs }: NoteBatch, serialBefore: number): b
   return serial > serialBefore + 1 || lostSinceMs !== undefined;
 }
 
-/** A roll call says nothing about attempts that began just before it. */
+/**
+ * Whether the batch has a snapshot that ends the uncertainty. A snapshot says nothing about attempts that began just
+ * before it.
+ */
 function endsDoubt({ running, atMs }: NoteBatch, doubtedAtMs = -Infinity): boolean {
   return running !== undefined && Math.abs(atMs - doubtedAtMs) > rollCallTakesMs;
 }

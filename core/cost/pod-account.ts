@@ -1,11 +1,14 @@
+// The cost account of one worker pod, which is stored in Redis, and the logic that advances it through time. Every
+// millisecond of the pod's slots and GPUs is charged exactly once: to a task, to a run that the pod waited for, or as
+// unclaimed or unknown.
 import { busyDevicesOf } from '../scaling/device-time.ts';
 import type { Charge, Charges, CostPart, PoolUse } from './charges.ts';
 import { costLimits } from './cost-limits.ts';
 
-/** What a pod reserves. */
+/** The capacity that a pod reserves. */
 export interface PodSize {
   readonly pool: string;
-  /** 0 if the pod is unknown or has gone. Then only the slots of running tasks count. */
+  /** 0 if the pod is unknown or deleted. Then only the slots of running tasks count. */
   readonly slots: number;
   readonly gpus: number;
   readonly gpusPerTask: number;
@@ -19,19 +22,19 @@ export interface Hold {
   readonly sinceMs: number;
 }
 
-/** How far the time of one pod is booked. Times are those of the operator's clock. */
+/** How far the time of one pod has been charged. Times are by the operator's clock. */
 export interface PodAccount extends PodSize {
-  /** Everything before this time is booked, and is never booked again. While no task runs it stays behind. */
+  /** Everything before this time has been charged, and is never charged again. It lags behind while no task runs. */
   readonly bookedUntilMs: number;
-  /** Before this time nobody knows whether free slots were free. */
+  /** Before this time it is unknown whether the slots without a reported task were really free. */
   readonly unknownUntilMs: number;
-  /** When an operator or a note last showed that the pod was there. */
+  /** When an operator or an attempt event last showed that the pod existed. */
   readonly seenAtMs: number;
-  /** What is added to the times of its worker. It is 0 unless that clock is wrong by seconds. */
+  /** The correction that is added to the worker's timestamps. It is 0 unless the worker's clock is off by seconds. */
   readonly shiftMs: number;
-  /** How many attempts ran at `bookedUntilMs`. */
+  /** How many attempts were running at `bookedUntilMs`. */
   readonly running: number;
-  /** Set while attempts that seem to run may have ended in a gap of the notes. See `HeardBatches`. */
+  /** Set while attempts that seem to be running may have ended in a gap in the events. See `BatchSequence`. */
   readonly doubtedAtMs?: number | undefined;
   /** The run of the task that ended last. Empty for a plain task, absent before the first task. */
   readonly lastRun?: string;
@@ -43,7 +46,7 @@ export function openAccount({ pool, slots, gpus, gpusPerTask }: PodSize, sinceMs
   return { pool, slots, gpus, gpusPerTask, ...times, running: 0 };
 }
 
-/** Whether a value from Redis is an account. */
+/** Whether a value from Redis is a valid account. */
 export function isAccount(value: Partial<PodAccount>): value is PodAccount {
   const { slots, gpus, gpusPerTask, bookedUntilMs, unknownUntilMs, seenAtMs, shiftMs, running } = value;
   const numbers = [slots, gpus, gpusPerTask, bookedUntilMs, unknownUntilMs, seenAtMs, shiftMs, running];
@@ -51,24 +54,27 @@ export function isAccount(value: Partial<PodAccount>): value is PodAccount {
   return typeof value.pool === 'string' && numbers.every((each) => Number.isFinite(each)) && isHoldSound;
 }
 
-/** The part of one attempt that is not booked yet. */
+/** The part of one attempt's time that has not been charged yet. */
 export interface Span {
   readonly charge: Charge;
   readonly fromMs: number;
   readonly untilMs: number;
-  /** The sums of the booking when the span began. */
+  /** The running totals of the `PodAccountant` when the span began. */
   slotMark: number;
   gpuMark: number;
 }
 
-/** Moves an account forward in time, and books each millisecond that it passes to one part. */
+/** Advances an account in time, and charges each millisecond that it passes to one cost category. */
 export class Booking {
   readonly account: { -readonly [Key in keyof PodAccount]: PodAccount[Key] };
   readonly #charges: Charges;
   readonly #pool: PoolUse;
   readonly #devices: { readonly count: number; readonly perTask: number };
   #running = 0;
-  /** What one task would have used that ran all the time. A span costs the difference between its two ends. */
+  /**
+   * Running totals of what a task would have used had it run the whole time. A span costs the difference between their
+   * values at its two ends.
+   */
   #slotMs = 0;
   #gpuMs = 0;
 
@@ -79,7 +85,7 @@ export class Booking {
     this.#devices = { count: account.gpus, perTask: account.gpusPerTask };
   }
 
-  /** Books up to the end of the last span. No span may begin before `bookedUntilMs`. */
+  /** Charges the time up to the end of the last span. No span may begin before `bookedUntilMs`. */
   work(spans: readonly Span[], startOfRun: (run: string) => number | undefined): void {
     const begins = spans.toSorted((one, other) => one.fromMs - other.fromMs);
     let next = 0;
@@ -95,7 +101,7 @@ export class Booking {
     }
   }
 
-  /** Books a time without any task. It belongs to the run for which the pod is held, or else to nobody. */
+  /** Charges a period without tasks: to the run for which the pod is held, or else as unclaimed. */
   idleUntil(untilMs: number): void {
     const { heldFor } = this.account;
     this.#idle(Math.min(untilMs, heldFor?.sinceMs ?? Infinity));
@@ -103,7 +109,7 @@ export class Booking {
       this.#idle(untilMs, this.#charges.ofStep(heldFor.run, heldFor.step, heldFor.task));
   }
 
-  /** Books the time before a task that finds the pod idle. */
+  /** Charges the idle time before a task that starts on an idle pod. */
   #waitFor({ charge, fromMs }: Span, startOfRun: (run: string) => number | undefined): void {
     const { account } = this;
     const unheldUntilMs = Math.min(fromMs, account.heldFor?.sinceMs ?? Infinity);
@@ -151,7 +157,10 @@ export class Booking {
     charge.gpuIdleMs += knownMs * gpus;
   }
 
-  /** Moves on, and books the unknown time of the free slots and GPUs. Returns for how long they were certainly free. */
+  /**
+   * Advances the account, and charges the unknown time of the free slots and GPUs. Returns how long they were certainly
+   * free.
+   */
   #pass(untilMs: number, slots: number, gpus: number): number {
     const { bookedUntilMs, unknownUntilMs } = this.account;
     const unknownMs = Math.max(0, Math.min(untilMs, unknownUntilMs) - bookedUntilMs);

@@ -1,3 +1,5 @@
+// The accumulated cost of one run, in slot and GPU time per step: how new charges are added, how it is encoded for
+// Redis, and how it is shown in `status.cost`.
 import { cutText } from '../base/cut-text.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { jsonIn } from '../base/json-fields.ts';
@@ -7,7 +9,7 @@ import type { WorkflowStatus } from '../resources/workflow-status.ts';
 import { addUse, amountIn, emptyCharge, type Charge, type Use } from './charges.ts';
 import { costLimits } from './cost-limits.ts';
 
-/** What a run has used so far. `total` includes the steps that are not kept. */
+/** What a run has used so far. `total` includes the steps that are not stored. */
 export interface RunCost {
   readonly total: Use;
   readonly steps: readonly Charge[];
@@ -27,7 +29,7 @@ export function withCharges(before: RunCost | undefined, more: ReadonlyMap<numbe
   return { total, steps: costliest([...steps.values()], costLimits.keptSteps) };
 }
 
-/** Any time of a GPU outweighs the time of slots. */
+/** Returns the most expensive steps. Any GPU time ranks above slot time. */
 function costliest(steps: readonly Charge[], most: number): readonly Charge[] {
   if (steps.length <= most) return steps;
   const compare = (one: Use, other: Use): number =>
@@ -36,7 +38,10 @@ function costliest(steps: readonly Charge[], most: number): readonly Charge[] {
   return steps.toSorted(compare).slice(0, most);
 }
 
-/** One flat list: the four times of the total, then for each step its number, its task and its four times. */
+/**
+ * Encodes a cost as one flat JSON array: the four times of the total, then for each step its index, its task and its
+ * four times.
+ */
 export function packRunCost({ total, steps }: RunCost): string {
   const list: (string | number)[] = [];
   pushUse(list, total);
@@ -51,7 +56,7 @@ function pushUse(list: (string | number)[], { slotMs, slotIdleMs, gpuMs, gpuIdle
   list.push(Math.round(slotMs), Math.round(slotIdleMs), Math.round(gpuMs), Math.round(gpuIdleMs));
 }
 
-/** Inverse of `packRunCost`. Undefined for a text that is no list. */
+/** Inverse of `packRunCost`. Returns undefined if the text is not a JSON array. */
 export function unpackRunCost(text: string | null | undefined): RunCost | undefined {
   const list = typeof text === 'string' ? jsonIn(text) : undefined;
   if (!Array.isArray(list)) return undefined;
@@ -98,19 +103,25 @@ export function runCostIn(shown: ShownCost): RunCost {
   return { total: useIn(shown), steps };
 }
 
-/** Idle slots do not count: a pod with many slots collects a second of them between two steps of a moment. */
+/**
+ * Whether a run has used enough to show its cost. Idle slots do not count, because a pod with many slots accumulates a
+ * second of idle slot time even between two very short steps.
+ */
 export function isWorthShowing({ total }: RunCost): boolean {
   return Math.max(total.slotMs, total.gpuMs + total.gpuIdleMs) >= costLimits.momentMs;
 }
 
-/** Undefined for a `status.cost` that only says whether it is settled. */
+/** Returns the numbers in `status.cost`, or undefined if it has only the flag `settled`. */
 export function numbersIn(cost: StatusCost | undefined): ShownCost | undefined {
   if (cost?.slotSeconds === undefined) return undefined;
   const { settled: _settled, ...numbers } = cost;
   return { ...numbers, slotSeconds: cost.slotSeconds };
 }
 
-/** Whether the cost of an ended run may be written. Numbers that its status shows already are always brought up to date. */
+/**
+ * Whether the cost of an ended run may be written to its status. Numbers that the status already shows are always
+ * updated.
+ */
 export function mayShowCost({ cost, duration = '' }: WorkflowStatus): boolean {
   if (cost?.slotSeconds !== undefined || cost?.settled === false) return true;
   return (parseDurationMs(duration) ?? Infinity) >= costLimits.momentMs;

@@ -1,22 +1,29 @@
+// Matches the terminations of a pod's container, as Kubernetes reports them, to the worker incarnations that ran in it,
+// by start time. This attributes a cause of death, such as an OOM kill, to the right worker.
 import type { DeathCause } from './death-cause.ts';
 
-/** How one start of a worker's container has ended. Times are whole seconds of its node's clock, which its worker shares. */
+/**
+ * One run of a worker's container, and why it ended. Times are whole seconds on the node's clock, which the worker
+ * shares.
+ */
 export interface ContainerEnd {
   readonly fromMs: number;
-  /** Undefined if no kubelet told of the end: the pod went while the container ran. */
+  /** Undefined if no kubelet reported a termination: the pod disappeared while the container was running. */
   readonly untilMs: number | undefined;
   readonly cause: DeathCause;
 }
 
-/** The end of the container in which a worker began at this time. What a kubelet has seen comes first. */
+/**
+ * The run of the container in which a worker started at this time. A termination that a kubelet reported is preferred.
+ */
 export function endAt(ends: readonly ContainerEnd[], atMs: number): ContainerEnd | undefined {
   const fitting = ends.filter((end) => covers(end, atMs)).sort((one, other) => other.fromMs - one.fromMs);
   return fitting.find(({ untilMs }) => untilMs !== undefined) ?? fitting[0];
 }
 
 /**
- * The number of the worker that ran in a container, given when each worker of the pod began. A container has at most one.
- * The second in which it ended may also be that in which the next worker began.
+ * The incarnation number of the worker that ran in a container, given the start time of each incarnation in the pod. A
+ * container has at most one. The next worker may have started in the same second in which the container ended.
  */
 export function workerIn(end: ContainerEnd, beganAtMs: ReadonlyMap<number, number>): number | undefined {
   const within = [...beganAtMs].filter(([, atMs]) => covers(end, atMs)).sort(([one], [other]) => one - other);

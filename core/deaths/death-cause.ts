@@ -1,6 +1,9 @@
+// Formats the cause of a worker's death, such as "out of memory (limit 256Mi)", and finds it again in an error message.
+// The cause is embedded in errors, so everything that shows an error shows it.
+
 /**
- * Why a process or a pod died, in words that fit behind a colon. It travels inside errors, so that whatever shows an error
- * shows the cause. `python/arpeggio_launcher/endings/killed_child.py` uses the same words.
+ * Why a process or a pod died, as a phrase that can follow a colon. `python/arpeggio_launcher/endings/killed_child.py`
+ * uses the same phrases.
  */
 export type DeathCause = string;
 
@@ -20,35 +23,38 @@ function limitText(limit: string | undefined): string {
   return limit === undefined ? 'no limit is set' : `limit ${limit}`;
 }
 
-/** The causes of several deaths, the earliest first, as one. */
+/** Joins the causes of several deaths, the earliest first, dropping consecutive repeats. */
 export function causeOfAll(causes: readonly DeathCause[]): DeathCause {
   return causes.filter((cause, at) => cause !== causes[at - 1]).join(', then ');
 }
 
-/** The types of the errors that have a cause. */
+/** The exception types whose messages contain a cause. */
 export const deathTypes: ReadonlySet<string> = new Set(['WorkerLost', 'WorkerLostError', 'PoisonMessage']);
 
 const causeWords =
   /out of memory \((?:limit [\w.]+|no limit is set)\)|signal \d+ \(SIG\w+\)(?:, exit code 137, probably for lack of memory)?|exit ?code \d+|its pod was (?:deleted|evicted|preempted)|(?:spot )?node [\w.-]+ (?:shut down|was lost)/;
 
-/** The first cause that the message of such an error names, in short. It has none of a user's data. */
+/** The first cause in the message of such an error, in short form. It never contains user data. */
 export function causeIn(message: string): DeathCause | undefined {
   return causeWords.exec(message)?.[0];
 }
 
-/** `Awaited`: the operator may still write it. Undefined if it cannot, because the worker did not say when it began. */
+/**
+ * The cause of a death as read from Redis. `Awaited`: the operator may still write it. Undefined if it cannot, because
+ * the worker did not record its start time.
+ */
 export type KeptCause = { readonly cause: DeathCause } | 'Awaited' | undefined;
 
-/** How a worker that gives up a task waits for the cause of the latest death. */
+/** How long, and at what interval, a worker polls for the cause of the latest death before it fails a task for good. */
 export const causeTimes = { waitMs: 5_000, lookEveryMs: 200 } as const;
 
-/** The numbers on Linux. */
+/** Signal names in the order of their numbers on Linux. */
 const signalNames =
   'HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ'.split(
     ' ',
   );
 
-/** In the words of billiard, which Celery's users know. */
+/** Uses the wording of billiard, which Celery users know. */
 export function bySignal(signal: number, name: string | undefined = signalNames[signal - 1]): DeathCause {
   return name === undefined ? `signal ${signal}` : `signal ${signal} (SIG${name.replace(/^SIG/, '')})`;
 }
@@ -57,7 +63,7 @@ export function byExitCode(code: number): DeathCause {
   return `exit code ${code}`;
 }
 
-/** A limit in bytes, as its author most likely wrote it. */
+/** Formats a limit in bytes as the Kubernetes quantity that its author most likely wrote. */
 export function memoryText(bytes: number): string {
   const [unit, size] = units.find(([, each]) => bytes % each === 0) ?? mebibytes;
   return `${Math.round(bytes / size)}${unit}`;

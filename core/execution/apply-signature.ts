@@ -1,3 +1,5 @@
+// Turns a Celery signature (a task, chain, group or chord) into the messages to publish, as `Signature.apply_async`
+// does. The Node worker uses it to continue canvases that Celery clients sent directly, without the operator.
 import { elements } from '../base/json-span.ts';
 import { nullText, type JsonText } from '../base/json-text.ts';
 import { ok, type Result } from '../base/result.ts';
@@ -30,7 +32,7 @@ export interface Applied {
 export interface ChordHeader {
   /** How many results its members report. */
   readonly reports: number;
-  /** How the results are nested, as a result tuple. Undefined if they are not. */
+  /** How the results are nested, as a result tuple. Undefined if they are flat. */
   readonly nesting: JsonText | undefined;
 }
 
@@ -39,9 +41,8 @@ type Application = Result<Applied, DecodeError>;
 const noChords: ReadonlyMap<string, ChordHeader> = new Map();
 
 /**
- * Applies a signature as `Signature.apply_async` of Celery does inside a worker. What follows an element stands in its
- * options: `chain`, `link`, `link_error`, and `chord` with `group_id` and `group_index`. A composite hands them on to the
- * parts at its end.
+ * Applies a signature given as JSON text. What follows an element is in its options: `chain`, `link`, `link_error`, and
+ * `chord` with `group_id` and `group_index`. A composite passes them on to its final tasks.
  */
 export function applySignature(
   text: JsonText,
@@ -52,7 +53,7 @@ export function applySignature(
   return decoded.ok ? applyBefore(withOptions(decoded.value, place), chain, given) : decoded;
 }
 
-/** Applies a signature that these steps follow, the last one first. */
+/** Applies a signature that is followed by the steps of `chain`, which lists the last step first. */
 export function applyBefore(signature: Signature, chain: readonly JsonText[], given: Given): Application {
   if (signature.subtaskType !== null || signature.options.has('chain'))
     return apply(withMore(signature, { chain }), given);
@@ -76,13 +77,13 @@ export function apply(signature: Signature, given: Given): Application {
   }
 }
 
-/** A composite has arguments if the client called it with some. They are for the tasks with which it begins. */
+/** A composite has arguments if the client called it with some. They go to its first tasks. */
 function withArgs({ argsText, immutable }: Signature, given: Given): Given {
   const own = elements(argsText) ?? [];
   return own.length === 0 ? given : { ...given, args: immutable ? own : [...given.args, ...own] };
 }
 
-/** Only the first step becomes messages, which carry the others. */
+/** Only the first step is published. Its messages carry the remaining steps. */
 function applyChain(signature: Signature, given: Given): Application {
   const steps = stepsOf(signature);
   if (!steps.ok) return steps;

@@ -1,3 +1,5 @@
+// Splits Celery's composite signatures (chain, group, chord) into their parts, and passes options such as `link`,
+// `link_error` and the position in a chord down to those parts as Celery does. Used by `apply-signature.ts`.
 import { arrayOf, elements, entries, objectOf } from '../base/json-span.ts';
 import { nullText, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { ok, type Result } from '../base/result.ts';
@@ -34,8 +36,8 @@ function partsIn(list: JsonText | undefined, otherwise: string): Parts {
 }
 
 /**
- * How many results a member of a header reports, as the sender of the header counts them: one for each task at its end.
- * Malformed parts count as none.
+ * How many results a member of a chord's header reports, as the sender of the header counts them: one for each of its
+ * final tasks. Malformed parts count as none.
  */
 export function reportsOf(signature: Signature): number {
   switch (signature.subtaskType) {
@@ -63,7 +65,7 @@ export function withOptions(signature: Signature, options: Iterable<Option>): Si
   return changed === undefined ? signature : { ...signature, options: changed };
 }
 
-/** Adds texts to options that are lists. `chain` has the last step first, so what comes later stands before. */
+/** Appends to options that are lists. `chain` is in reverse order, so later steps are put in front. */
 export function withMore(signature: Signature, lists: Readonly<Record<string, readonly JsonText[]>>): Signature {
   const changed: Option[] = [];
   for (const [name, more] of Object.entries(lists)) {
@@ -75,12 +77,12 @@ export function withMore(signature: Signature, lists: Readonly<Record<string, re
   return withOptions(signature, changed);
 }
 
-/** Options that say where an element stands in a canvas. All others are the user's, such as `queue`. */
+/** Options that describe an element's position in a canvas. All others, such as `queue`, are the user's. */
 const placing: ReadonlySet<string> = new Set(
   'task_id root_id parent_id reply_to group_id group_index chord chain link link_error'.split(' '),
 );
 
-/** What the user set on a composite, which counts for its parts. */
+/** The options that the user set on a composite, which apply to its parts. */
 export function chosenOptions({ options }: Signature): readonly Option[] {
   return [...options].filter(([name]) => !placing.has(name));
 }
@@ -88,8 +90,8 @@ export function chosenOptions({ options }: Signature): readonly Option[] {
 const places = ['chord', 'group_id', 'group_index'];
 
 /**
- * The place of a composite among the members of a group, for the part at its end. A client writes it there as well. Then
- * that counts: the place of a group itself is not always right.
+ * The options that give a composite's position in a group, to pass on to its final part. If the client has already
+ * written a position into that part, it wins: the position on a group itself is not always right.
  */
 function placeOf({ options }: Signature, end: Signature): readonly Option[] {
   const isPlaced = (end.options.get('chord') ?? nullText) !== nullText;
@@ -101,7 +103,7 @@ function placeOf({ options }: Signature, end: Signature): readonly Option[] {
   });
 }
 
-/** Puts an element into the header of a chord. Forgets the place that a client has written into the parts at its end. */
+/** Puts an element into the header of a chord, discarding any position that a client wrote into its final parts. */
 export function inHeader(member: Signature, place: readonly Option[]): Signature {
   return withOptions(withoutPlace(member), place);
 }
@@ -132,8 +134,8 @@ function cleared(text: JsonText): JsonText {
 }
 
 /**
- * What a client holds of an element: the ids of the tasks at its end, and how they are nested. Undefined if a task has no
- * id yet.
+ * The result tuple that a client holds for an element: the ids of its final tasks, and how they are nested. Undefined
+ * if a task has no id yet.
  */
 export function resultTuple(signature: Signature): JsonText | undefined {
   const id = signature.options.get('task_id') ?? nullText;
@@ -167,8 +169,8 @@ export function stepsOf(chain: Signature): Parts {
 }
 
 /**
- * The members of a group. A chord that waits for the group waits for each of them: their results lie among those of the
- * header, in written order. As in Celery, a callback of a group is called after its first member, without a result, and
+ * The members of a group. A chord that waits for the group waits for each of them: their results are placed among those
+ * of the header, in order. As in Celery, a callback of a group is called after its first member, without a result, and
  * an errback after each member that fails.
  */
 export function membersOf(group: Signature, id: JsonText): Parts {
@@ -192,7 +194,7 @@ function immutable(callback: JsonText): JsonText {
 
 /** The body of a chord. What follows the chord follows its body. */
 export function bodyOf(chord: Signature, body: Signature): Signature {
-  // A delay of a chord is one of its header.
+  // A countdown or eta on a chord applies to its header, not to its body.
   const chosen = chosenOptions(chord).filter(([name]) => name !== 'countdown' && name !== 'eta');
   const lists = ['link', 'link_error', 'chain'].map((name) => [name, listOption(chord, name)] as const);
   return withMore(withOptions(body, [...placeOf(chord, body), ...chosen]), Object.fromEntries(lists));

@@ -1,3 +1,5 @@
+// Builds the messages that call the errbacks (`link_error`) of a failed task, with the arguments that Celery would
+// pass.
 import { prepend } from '../base/json-span.ts';
 import { stringifyJson, type JsonText } from '../base/json-text.ts';
 import { encodeException } from '../celery/exception.ts';
@@ -64,7 +66,10 @@ export function errbackArgs(
   return told.reduceRight((rest, each) => prepend(each, rest), errback.argsText);
 }
 
-/** Whether an errback takes more than one positional argument. Celery asks the same of functions that it knows. */
+/**
+ * Whether an errback takes more than one positional argument. Celery makes the same check on the functions that it
+ * knows.
+ */
 export function takesFailure(task: string, { arityOf }: Pick<SettleContext, 'arityOf'>): boolean {
   return (arityOf(task) ?? 0) > 1;
 }

@@ -1,3 +1,5 @@
+// Decides whether the message of a task that has finally failed becomes a dead letter, which a user can inspect and
+// send again.
 import { endOf } from '../attempts/attempt-end.ts';
 import { replacesHeader } from '../attempts/attempt-note.ts';
 import { mergedHeader } from '../celery/merged-call.ts';
@@ -10,14 +12,14 @@ export const failedReason = 'Failed';
 export interface LetterCause {
   readonly reason: string;
   readonly message: string;
-  /** If true, a broker keeps the letter only for a queue with `keptFailures`. */
+  /** If true, the broker keeps the dead letter only for a queue with `keptFailures`. */
   readonly needsKeepFailed?: boolean;
 }
 
 /**
- * The dead letter for a task that has failed for good. A task of a Workflow gets none, because the Workflow would not see
- * another result. Nor does a merged call: its survivor has one. An unknown task has never run, so its message is kept in
- * any queue. `python/arpeggio_launcher/failed_messages.py` does the same.
+ * A task of a Workflow gets no dead letter, because the Workflow would not see another result. Nor does a duplicate,
+ * because its primary has one. An unregistered task has never run, so its message is kept in any queue.
+ * `python/arpeggio_launcher/failed_messages.py` does the same.
  */
 export function failedLetterOf({ headers }: TaskMessage, outcome: EndOutcome): LetterCause | undefined {
   if (headers.has(keyHeader) || headers.has(replacesHeader) || headers.has(mergedHeader)) return undefined;

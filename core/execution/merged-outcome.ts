@@ -1,3 +1,5 @@
+// Shares the outcome of a deduplicated (`unique`) call with its duplicates. The worker of the primary encodes the
+// outcome, and the workers of the duplicates decode it from `mergedHeader` instead of running the task.
 import { elements, entries } from '../base/json-span.ts';
 import { nullText, type JsonText } from '../base/json-text.ts';
 import { isPythonJson } from '../base/python-json.ts';
@@ -10,29 +12,29 @@ import { decodeString } from '../celery/signature.ts';
 import type { TaskMessage } from '../celery/task-message.ts';
 import type { EndOutcome } from './outcome.ts';
 
-/** How a survivor has ended, for the calls that were merged into it. */
+/** How a primary call ended, for its duplicates. */
 export interface MergedOutcome {
-  /** The id of the survivor. */
+  /** The id of the primary. */
   readonly into: string;
   readonly status: 'SUCCESS' | 'FAILURE' | 'IGNORED';
   readonly resultText: JsonText;
   readonly traceback: string | null;
-  /** In place of the text. */
+  /** A binary result, instead of `resultText`. */
   readonly binary?: Uint8Array;
   readonly storedState?: string;
-  /** The failure stands for an outcome that cannot be shared: see `end-unique.lua`. */
+  /** Set if the failure is a substitute for an outcome that cannot be shared. See `end-unique.lua`. */
   readonly isUnshared?: true;
 }
 
-/** A message that ends as its survivor has. */
+/** The outcome that a duplicate takes over from its primary. */
 export interface MergedEnd {
   readonly mergedInto: string;
   readonly outcome: EndOutcome & { readonly kind: 'Succeeded' | 'Failed' | 'Ignored' | 'Revoked' };
 }
 
 /**
- * What a survivor that has ended for good leaves to its merged calls. `ended` comes from `settle`. Undefined if it has
- * not done its work, so that one of them has to run.
+ * The outcome that a finished primary passes to its duplicates. `ended` comes from `settle`. Undefined if the primary
+ * has not done the work, so that one of the duplicates has to run.
  */
 export function mergedOutcomeOf(
   into: string,
@@ -53,7 +55,10 @@ export function failureOf(into: string, { resultText, traceback = null }: Result
   return { into, status: 'FAILURE', resultText, traceback };
 }
 
-/** A reference leads into the folder of the survivor's run, which others may not read and which goes with that run. */
+/**
+ * Shares the value instead of a reference. A reference points into the folder of the primary's run, which others may
+ * not read and which is deleted with that run.
+ */
 function successOf(into: string, outcome: EndOutcome & { readonly kind: 'Succeeded' }): MergedOutcome {
   const { isReference, valueText, valueBytes: binary } = outcome;
   const success = { into, status: 'SUCCESS', resultText: nullText, traceback: null } as const;
@@ -64,14 +69,16 @@ function successOf(into: string, outcome: EndOutcome & { readonly kind: 'Succeed
   return { ...success, resultText };
 }
 
-/** Such a failure is about the survivor's message or its worker, and says nothing about an equal call. */
+/** Such a failure concerns only the primary's message or its worker, and says nothing about an equal call. */
 function hasNotBegun(outcome: EndOutcome): boolean {
   return (
     outcome.kind === 'NotRegistered' || (outcome.kind === 'Failed' && outcome.exception.type === 'ValueUnavailable')
   );
 }
 
-/** For a failure that says nothing about an equal call either, although the work is done or will be. */
+/**
+ * Why a failure does not apply to equal calls, although the work has been or will be done. Undefined if it does apply.
+ */
 function whyUnshared(outcome: EndOutcome): string | undefined {
   if (outcome.kind === 'Poisonous' && outcome.isTriedElsewhere === true) return 'it is tried again on other workers';
   return outcome.kind === 'Failed' && outcome.exception.type === 'ValueNotStored' ? 'it was not stored' : undefined;
@@ -83,7 +90,7 @@ function unshared(into: string, reason: string): MergedOutcome {
   return { into, status: 'FAILURE', resultText, traceback: null, isUnshared: true };
 }
 
-/** Workflows that catch or retry `EncodeError`, as 0.4.0 named it, match its base. */
+/** `EncodeError` is a base class because 0.4.0 used that name, and Workflows may still catch or retry it. */
 function notShared(text: string): CeleryException {
   return { ...celeryException('OutcomeNotShared', text), bases: ['EncodeError'] };
 }
@@ -101,7 +108,7 @@ export function encodeMergedOutcome({
   return `${JSON.stringify({ into, status, traceback, storedState }).slice(0, -1)},${value}}`;
 }
 
-/** Undefined for a message that was not merged. One whose outcome cannot be read fails. */
+/** Undefined for a message that is not a duplicate. A duplicate whose outcome cannot be read fails. */
 export function mergedEndOf({ headers }: Pick<TaskMessage, 'headers'>): MergedEnd | undefined {
   const header = headers.get(mergedHeader);
   if (header === undefined || header === nullText) return undefined;

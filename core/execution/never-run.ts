@@ -1,3 +1,5 @@
+// Finds the tasks in the rest of a Celery canvas that can no longer run after a failure or a dropped message. The
+// caller stores a result for them, so that clients and chords do not wait forever.
 import { nullText, type JsonText } from '../base/json-text.ts';
 import { decodeSignature, listOption, stringOption, type Signature } from '../celery/signature.ts';
 import { bodyOf, chordParts, membersOf, stepsOf } from './composite.ts';
@@ -10,8 +12,8 @@ export interface NeverRun {
 }
 
 /**
- * The tasks that will never run because of a failure before this element. Of a chord only the end counts: nobody waits
- * for its header.
+ * The tasks of an element that cannot run because of a failure before it. In a chord only the body counts, because
+ * nobody waits for its header.
  */
 export function neverRun(text: JsonText): readonly NeverRun[] {
   const decoded = decodeSignature(text);

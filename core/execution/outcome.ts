@@ -1,12 +1,14 @@
+// The ways in which one execution of a task can end in the Node worker. `settle.ts` turns an outcome into results to
+// store and messages to publish.
 import type { JsonText } from '../base/json-text.ts';
 import type { CeleryException } from '../celery/exception.ts';
 import type { Deaths } from '../celery/poison.ts';
 import type { DeathCause } from '../deaths/death-cause.ts';
 
-/** An exception, and where it was thrown. */
+/** An exception with its traceback. */
 export interface Raised {
   readonly exception: CeleryException;
-  /** Readable by people; null when there is none. */
+  /** Human-readable text; null if there is none. */
   readonly traceback: string | null;
 }
 
@@ -17,7 +19,7 @@ export interface BinaryResult {
   readonly items: number | undefined;
 }
 
-/** How one run of a task ended, as a word; `settle` acts on it. */
+/** How one execution of a task ended. */
 export type Outcome =
   /** `isReference`: the result is in the value store, and the text is a reference to `valueText`. */
   | {
@@ -25,7 +27,7 @@ export type Outcome =
       readonly resultText: JsonText;
       readonly isReference?: true;
       readonly valueText?: JsonText;
-      /** In place of `valueText`, if the reference leads to a binary result. */
+      /** Set instead of `valueText` if the reference points to a binary result. */
       readonly valueBytes?: Uint8Array;
       /** The result of a step with `binary`, until it is stored. The text then lacks its bytes and arrays. */
       readonly binary?: BinaryResult;
@@ -36,25 +38,25 @@ export type Outcome =
       readonly kind: 'Retried';
       readonly afterSeconds: number;
       readonly maxRetries: number | null;
-      /** The task named no error of its own: past the last retry it fails with MaxRetriesExceededError. */
+      /** The task passed no error to its retry, so it fails with MaxRetriesExceededError when no retries remain. */
       readonly isBare: boolean;
     } & Raised)
-  /** The task wants no result, whatever it did. A merged call gets the `state` that its survivor has set before. */
+  /** The task stores no result, whatever it did. A duplicate gets the `state` that its primary set before. */
   | { readonly kind: 'Ignored'; readonly state?: { readonly status: string; readonly resultText: JsonText } }
-  /** The task wants its message back in its queue, so it has not ended. */
+  /** The task asks for its message to be requeued, so it has not ended. */
   | { readonly kind: 'Requeued' }
   /** No errback is called. The reason is `expired` or `revoked` before the task ran, `terminated` while it ran. */
   | { readonly kind: 'Revoked'; readonly reason: string }
   | { readonly kind: 'NotRegistered' }
-  /** The thread or process that ran the task is gone. */
+  /** The thread or process that ran the task died. */
   | {
       readonly kind: 'Lost';
       readonly message: string;
-      /** The message for a log, without anything that a user wrote. Default: the message. */
+      /** The message for logs, without user data. Default: `message`. */
       readonly told?: string;
-      /** The task alone used up the memory that its thread may have. */
+      /** The task alone exhausted the memory limit of its thread. */
       readonly isOutOfMemory?: boolean;
-      /** Why it died, without anything that a user wrote. */
+      /** Why it died, without user data. */
       readonly cause?: DeathCause;
     }
   | { readonly kind: 'TimedOut'; readonly hardSeconds: number }

@@ -1,5 +1,6 @@
 /**
- * With this header, `GET /healthz` asks whether the worker is online. It is no path of its own, because older worker
- * images answer every other path with 404, and their pods would never be ready.
+ * HTTP header that turns a worker's `GET /healthz` into a readiness probe, which asks whether the worker is online. It
+ * is not a separate path, because older worker images respond to other paths with 404, and their pods would never
+ * become ready.
  */
 export const readinessHeader = 'arpeggio-readiness';

@@ -1,3 +1,5 @@
+// Decides what to do after the last member of a Celery chord's header has reported: publish the chord's body, or fail
+// it.
 import { entries } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import type { DecodeError } from '../celery/decode-error.ts';
@@ -9,7 +11,7 @@ import type { Raised } from './outcome.ts';
 import { failTask, nothing, raisedBy, type ChordPart, type Leavings } from './settle.ts';
 import type { SettleContext } from './settle-context.ts';
 
-/** The chord's body with the members' results prepended, as a message; or its failure, when a member failed. */
+/** Publishes the body with the members' results as its first argument, or fails it if a member failed. */
 export function settleChord(
   member: TaskMessage,
   part: ChordPart,
@@ -34,7 +36,9 @@ function failBody(member: TaskMessage, body: Signature, raised: Raised, context:
   return failTask(asMessage, raised, context, tasks);
 }
 
-/** Fails a body that is no valid signature, if it still says under which id its result is awaited. */
+/**
+ * Fails a body that is not a valid signature, provided that the id under which its result is awaited can still be read.
+ */
 function failUnreadable(member: TaskMessage, part: ChordPart, error: DecodeError, context: SettleContext): Leavings {
   const id = decodeString(entries(entries(part.body)?.get('options') ?? '')?.get('task_id'));
   if (id === undefined) return nothing;

@@ -1,3 +1,4 @@
+// Decides which results to store and which messages to publish when a user drops a waiting message from a queue.
 import { encodeCarrier, carrierTask } from '../celery/carrier.ts';
 import { decodeSignature, decodeSignatures } from '../celery/signature.ts';
 import { keyHeader, type TaskMessage } from '../celery/task-message.ts';
@@ -6,8 +7,8 @@ import { settle, type ChordPart, type Leavings } from './settle.ts';
 import type { SettleContext } from './settle-context.ts';
 
 /**
- * What follows when a person drops a waiting message: what Celery does at a revoke. Celery leaves the rest of a chain
- * PENDING for ever, and a chord behind it open. Here they end too.
+ * Treats a dropped message as revoked. Celery would leave the rest of its chain PENDING forever, and a following chord
+ * incomplete. Here they end too.
  */
 export function settleDrop(message: TaskMessage, context: SettleContext): Leavings {
   const own = settle(message, { kind: 'Revoked', reason: 'dropped' }, context);
@@ -27,8 +28,8 @@ export function settleDrop(message: TaskMessage, context: SettleContext): Leavin
 }
 
 /**
- * Puts the errbacks of a chord's failed body into a carrier. Only a worker knows which arguments an errback takes, and the
- * carrier lets it decide.
+ * Puts the errbacks of a chord's failed body into a carrier. Only a worker knows which arguments an errback takes, and
+ * the carrier leaves that decision to it.
  */
 export function withCarriedErrbacks(leavings: Leavings, part: ChordPart, { newId }: SettleContext): Leavings {
   const [{ ended, publish }, body] = [leavings, decodeSignature(part.body)];

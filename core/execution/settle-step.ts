@@ -1,4 +1,6 @@
-// What a worker does after a step of a worker-driven run (`core/sent-canvases/step-claim.ts`).
+// Decides what a worker does after a step of a worker-driven run. The worker first claims the end of the step
+// (`core/sent-canvases/step-claim.ts`), and the verdict says whether it may publish the next steps or must leave them
+// to the operator.
 import { decodeTaskId, run48Of } from '../base/task-id.ts';
 import { emptyEmbed } from '../celery/embed.ts';
 import type { ResultMeta } from '../celery/result-meta.ts';
@@ -17,7 +19,10 @@ export interface StepEnd {
   readonly settled: (verdict: ClaimVerdict) => Leavings;
 }
 
-/** `native` is what `settle` has decided. Undefined for any other task, and for a retry. */
+/**
+ * `native` is what `settle` decided for an ordinary Celery message. Undefined for a task outside of a worker-driven
+ * run, and for a retry.
+ */
 export function stepEndOf(
   message: TaskMessage,
   outcome: EndOutcome,
@@ -26,7 +31,7 @@ export function stepEndOf(
 ): StepEnd | undefined {
   const header = decodeCanvasHeader(message.headers.get(canvasHeader));
   if (header === undefined || native.ended?.status === 'RETRY') return undefined;
-  // Applications copy the headers of a task to other tasks.
+  // Applications copy the headers of a task to other tasks, so check that this task belongs to the run.
   const stepId = stepIdOf(message);
   if (decodeTaskId(stepId)?.run48 !== run48Of(header.uid)) return undefined;
   const claim = {
@@ -44,7 +49,7 @@ export function stepEndOf(
   return { claim, settled };
 }
 
-/** The engine repeats a lost task, and may find a worker that knows an unknown one. */
+/** A lost or unregistered task is `Stopped`, not `Failed`: the engine can repeat it, or find a worker that knows it. */
 function outcomeOf({ kind }: EndOutcome, { ended }: Leavings): StepOutcome {
   if (ended?.status === 'SUCCESS') return 'Succeeded';
   return ended?.status === 'FAILURE' && kind !== 'Lost' && kind !== 'NotRegistered' ? 'Failed' : 'Stopped';
@@ -69,7 +74,7 @@ interface Claimed {
   readonly verdict: ClaimVerdict;
 }
 
-/** The outcome of the whole canvas, if this step decides it. Without a record nobody else will store it. */
+/** The outcome of the entire canvas, if this step decides it. If the run has no record, nobody else will store it. */
 function canvasResultOf(header: CanvasHeader, { ended, outcome, verdict }: Claimed): ResultMeta | undefined {
   const { resultId, children, defersFailure } = header;
   if (resultId === undefined || ended === undefined || verdict === 'TakenOver') return undefined;

@@ -1,3 +1,6 @@
+// Decides what a worker does after a task has ended: which results to store, which callbacks, errbacks, chain steps or
+// retries to publish, and what to report to a chord. These are pure functions that mirror Celery's worker;
+// `worker-image/runtime/perform.ts` applies the effects.
 import { isoOf } from '../base/iso-date.ts';
 import { nullText, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { ok, type Result } from '../base/result.ts';
@@ -26,20 +29,20 @@ import type { EndOutcome, Outcome, Poisonous, Raised } from './outcome.ts';
 import type { SettleContext } from './settle-context.ts';
 import { underBothIds } from './under-both-ids.ts';
 
-/** What a worker has to do after a task ended, in this order. */
+/** The effects of a task's end, in the order in which the worker applies them. */
 export interface Leavings {
   /** The chords that this task starts, by group. Stored before their headers are published. */
   readonly chords: ReadonlyMap<string, ChordHeader>;
   readonly publish: readonly TaskMessageDraft[];
   readonly store: readonly ResultMeta[];
   /**
-   * Results for the chords that wait: that of the task, or those of later tasks that will never run. Counted after the
-   * results are stored.
+   * Results to report to waiting chords: that of the task, or those of later tasks that will never run. They are
+   * counted after the results are stored.
    */
   readonly chordParts: readonly ChordPart[];
-  /** How the task ended, even if its result is not stored. Undefined for a task that wants no result. */
+  /** How the task ended, even if its result is not stored. Undefined for a task that raised `Ignore`. */
   readonly ended: ResultMeta | undefined;
-  /** Set when the message is kept for people to look at. */
+  /** Set if the message becomes a dead letter. */
   readonly deadLetter: LetterCause | undefined;
 }
 
@@ -64,7 +67,7 @@ export const nothing: Leavings = {
   deadLetter: undefined,
 };
 
-/** What to do after a task ended, as in Celery's worker; see celery/app/trace.py and celery/backends/base.py. */
+/** Computes the effects of an outcome, following celery/app/trace.py and celery/backends/base.py. */
 export function settle(message: TaskMessage, outcome: EndOutcome, context: SettleContext): Leavings {
   const leavings = leavingsOf(message, outcome, context);
   const hasFailed = leavings.ended?.status === 'FAILURE' && outcome.kind !== 'Poisonous';
@@ -138,7 +141,7 @@ function startFollowers(message: TaskMessage, first: JsonText, context: SettleCo
   const applied: Applied[] = [];
   const group = context.newId();
   for (const [index, text] of callbacks.entries()) {
-    // Several callbacks become one group, a single one stays by itself.
+    // Several callbacks become one group; a single one does not.
     const place = [['group_id', stringifyJson(group)] as const, ['group_index', stringifyJson(index)] as const];
     const each = applySignature(text, given, callbacks.length > 1 ? { place } : {});
     if (!each.ok) return each;
@@ -222,7 +225,10 @@ function stateOf(message: TaskMessage, { state }: Outcome & { kind: 'Ignored' },
   return state === undefined ? [] : [{ ...metaOf(message, state, context), dateDone: null }];
 }
 
-/** As in Celery, nothing is stored under the task's id. A note under another id tells the engine that it ended. */
+/**
+ * As in Celery, nothing is stored under the id of an ignored task. A marker under a derived id notifies the engine that
+ * it ended.
+ */
 function noted(message: TaskMessage, { nowMs }: SettleContext): ResultMeta[] {
   const noteId = noteIdOf(stepIdOf(message));
   if (noteId === undefined) return [];
@@ -261,7 +267,7 @@ type MetaBody = Pick<ResultMeta, 'status' | 'resultText' | 'children' | 'traceba
 function metaOf(message: TaskMessage, body: MetaBody, context: SettleContext): ResultMeta {
   const { id, group: groupId, parentId } = message;
   const { status, resultText, children = [], traceback = null, isReference } = body;
-  // A success names its worker only on request: most results are successes, which would all be longer.
+  // A success names its worker only on request, because most results are successes and would all grow.
   const worker = status === 'SUCCESS' && !message.headers.has(nameWorkerHeader) ? undefined : context.origin;
   const dateDone = isoOf(context.nowMs);
   return { id, status, resultText, children, traceback, isReference, dateDone, groupId, parentId, worker };

@@ -1,4 +1,7 @@
-/* Decides what the merged calls of a running survivor show under their own ids. */
+/*
+ * Copies the state of a running deduplicated (`unique`) call, such as STARTED or a progress report, to the result keys
+ * of its duplicates, so that their callers see it under their own ids.
+ */
 import { isoOf } from '../base/iso-date.ts';
 import { nullText } from '../base/json-text.ts';
 import { isLongerThan } from '../base/utf8-length.ts';
@@ -12,7 +15,7 @@ interface Stored {
   readonly text: string | undefined;
 }
 
-/** The texts to store. A call that has ended, or that shows the survivor's state already, gets none. */
+/** The results to store. A duplicate that has ended, or that already shows the primary's state, gets none. */
 export function stateCopiesOf(
   survivor: Stored,
   merged: readonly (Stored & { readonly isRevoked: boolean })[],
@@ -34,9 +37,9 @@ export function revokedText(id: string, nowMs: number, mergedInto?: string): str
   return encodeResultMeta({ id, status: 'REVOKED', resultText, dateDone: isoOf(nowMs), mergedInto });
 }
 
-/** Undefined for a final state: each merged call ends by itself, so that its callbacks run. */
+/** Undefined for a final state: each duplicate ends through its own message, so that its callbacks run. */
 function sharedStateOf(text: string | undefined): Pick<ResultMeta, 'status' | 'resultText' | 'traceback'> | undefined {
-  // A survivor that has taken the place of another may still have a copy of that one's state.
+  // A primary that was itself a duplicate before may still have a copy of the former primary's state.
   if (text === undefined || mergedIntoOf(text) !== undefined) return { status: 'PENDING', resultText: nullText };
   const decoded = decodeResultMeta(text);
   if (!decoded.ok || saysEnded(text)) return undefined;

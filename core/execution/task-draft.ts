@@ -1,3 +1,6 @@
+// Builds the message for a single task signature that a worker publishes after another task, such as a callback or the
+// next step of a chain. It inherits the root id, stamps, trace context and default queue from that parent, as in
+// Celery.
 import { isoOf } from '../base/iso-date.ts';
 import { entries, prepend } from '../base/json-span.ts';
 import { nullText, type JsonText } from '../base/json-text.ts';
@@ -20,7 +23,7 @@ export interface Given {
   readonly context: SettleContext;
 }
 
-/** The message of one plain signature. A task without a queue of its own goes where its parent came from. */
+/** The message for one plain signature. A task without a queue of its own goes to the queue of its parent. */
 export function draftOf(
   signature: Signature,
   { parent, args, context }: Given,
@@ -106,7 +109,7 @@ function destinationOf(
   };
 }
 
-/** The priority that the task itself has. An explicit null in the signature means none, as in Celery. */
+/** The task's default priority. An explicit null in the signature means none, as in Celery. */
 function ownPriority({ options, task }: Signature, { defaultsOf }: SettleContext): number {
   return celeryPriority(options.has('priority') ? undefined : defaultsOf?.(task)?.priority);
 }

@@ -1,3 +1,5 @@
+// Builds the Celery monitoring events that a worker sends for a task: `task-received`, `task-started`,
+// `task-succeeded`, `task-failed` and so on.
 import { parsePythonJson } from '../base/python-json.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { exceptionRepr } from '../celery/exception.ts';
@@ -9,7 +11,7 @@ import type { Outcome } from './outcome.ts';
 /** The type of an event about a task, and the fields that only this type has. */
 export type TaskEvent = readonly [type: string, fields: Readonly<Record<string, unknown>>];
 
-/** `args` and `kwargs` are what the sender of the message shows of the arguments. */
+/** `args` and `kwargs` are the message's `argsrepr` and `kwargsrepr`. */
 export function receivedEvent(
   { id: uuid, task: name, rootId, parentId, retries, eta, expires }: TaskMessage,
   { args, kwargs }: { readonly args: string; readonly kwargs: string },
@@ -49,15 +51,15 @@ function revocationOf(outcome: Outcome): object {
   return { terminated, signum: terminated ? 15 : null, expired: reason === 'expired' };
 }
 
-/** Celery cuts what it shows of a result to the same length. */
+/** Celery truncates the repr of a result to the same length. */
 const mostShown = 1_024;
 
 function shownResult(text: JsonText): string {
-  // A long text is not parsed, because that would hold up other tasks.
+  // A long text is not parsed, because that would block other tasks.
   return cut(text.length > mostShown ? text : pythonRepr(parsePythonJson(text)));
 }
 
-/** The text of an exception in the form of the result store. */
+/** Formats an exception, given as JSON in the form of the result store. */
 function shownException(text: JsonText): string {
   const { exc_type: type, exc_message: args } = parsePythonJson(text) as { exc_type: string; exc_message: unknown };
   return cut(exceptionRepr({ type, messageText: JSON.stringify(args) as JsonText, module: '' }));

@@ -6,9 +6,9 @@ import type { TaskMessage } from '../celery/task-message.ts';
 import type { EndOutcome } from './outcome.ts';
 
 /**
- * The results to store for a task whose id a Celery client gave. The client may forget its result before the operator has
- * read it, so there is a second one under the encoded id. Only that one is a reference to a large value, which the client
- * could not read.
+ * For a task whose id a Celery client chose, stores the result twice: under the client id and under the engine's
+ * encoded id, because the client may `forget()` its result before the operator has read it. A large value is inlined
+ * under the client id, up to `limits.listBytes`, because the client could not resolve a reference.
  */
 export function underBothIds(
   message: TaskMessage,

@@ -1,3 +1,5 @@
+// Parses and evaluates the `when` condition of a step: a CEL expression over the incoming value, the results and states
+// of earlier steps, and the run's name.
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
@@ -43,8 +45,8 @@ const dialect: Dialect = {
 };
 
 /**
- * Parses a condition. Repeated texts usually give the same object, from a cache. The error tells the author what is
- * wrong; it is the end of a sentence whose subject the caller provides.
+ * Parses a condition. Results are cached by text. The error says what is wrong, as a clause for the caller to add a
+ * subject to.
  */
 export const parseCondition: (text: string) => Result<Condition, string> = remembered((text) => {
   const read = readExpression(text, dialect);
@@ -54,8 +56,8 @@ export const parseCondition: (text: string) => Result<Condition, string> = remem
 });
 
 /**
- * Whether the condition holds. Never throws, and limits its work. The error tells the author of the workflow why the
- * condition gives neither true nor false, and never contains a value.
+ * Evaluates a condition within a cost budget. Never throws. The error explains to the workflow's author why the result
+ * is neither true nor false, and never contains a value.
  */
 export function conditionHolds(condition: Condition, scope: ConditionScope): Result<boolean, string> {
   const values = valuesFor(condition, scope);

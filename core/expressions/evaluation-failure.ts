@@ -1,3 +1,5 @@
+// Turns errors of the CEL library into messages for the author of a condition. The messages never contain the values
+// that the condition read, which may be sensitive.
 import { limits } from '#core/base/limits.ts';
 import { exhausted } from './meter.ts';
 
@@ -34,7 +36,7 @@ function isLibraryError(error: unknown): error is LibraryError {
   return error instanceof Error && 'code' in error && 'summary' in error;
 }
 
-/** The type of a value, in words. */
+/** The type of a value, for an error message. */
 export function kindOf(value: unknown): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'a list';

@@ -1,3 +1,4 @@
+// Converts the JSON result of a task into the values that the CEL library evaluates, keeping large integers exact.
 import { isRawNumber, parseJson, type JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson, type SourceReviver } from '#core/base/python-json.ts';
 
@@ -21,7 +22,10 @@ export function expressionValueOf(text: JsonText): unknown {
   }
 }
 
-/** Slower than `convert`, but needed where the text contains Python's words: it receives the text of each number. */
+/**
+ * Slower than `convert`, but needed for text with Python's `NaN` or `Infinity`. It receives the source text of each
+ * number.
+ */
 const revive: SourceReviver = (_key, value, { source }) => {
   if (typeof value === 'number') return isExact(source) ? BigInt(source) : value;
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? new Map(Object.entries(value)) : value;

@@ -1,4 +1,7 @@
-/** Syntax that people write out of habit from Python, JavaScript, SQL or templates, and what to write in CEL. */
+// Hints for the error message of a condition that is not valid CEL because it uses the syntax of Python, JavaScript,
+// SQL or a template language.
+
+/** Each pattern of another language, with what to write in CEL instead. */
 const signs: readonly (readonly [sign: RegExp, advice: string])[] = [
   [/\$?\{\{|\$\{/, 'it stands without braces: result.accuracy > 0.9'],
   [/===/, 'write == for ==='],

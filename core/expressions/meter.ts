@@ -1,6 +1,8 @@
+// Enforces a cost budget on the evaluation of a CEL expression. The library has no such limit, so a short condition
+// over two lists of thousands of entries could block the operator for all other workflows.
 import { callOf, partsOf, type SyntaxNode } from './syntax.ts';
 
-/** The work that one evaluation may still do. Below zero it has exceeded its limit, and its result must not be used. */
+/** The remaining budget of one evaluation. Below zero, the limit is exceeded and the result must not be used. */
 export interface Meter {
   left: number;
 }
@@ -8,7 +10,7 @@ export interface Meter {
 type Evaluate = (this: SyntaxNode, evaluator: unknown, node: SyntaxNode, context: unknown) => unknown;
 
 /**
- * Thrown whenever an evaluation continues after it has used up its work. There is only one instance, because it may be
+ * Thrown whenever an evaluation continues after its budget is spent. There is only one instance, because it may be
  * thrown many times.
  */
 export const exhausted = new Error('more work than allowed');
@@ -21,9 +23,8 @@ const shortPattern = 64;
 const longPatternPasses = 256;
 
 /**
- * Makes every part of a parsed expression count its evaluations. Where an operation takes longer for a larger value,
- * the size of the value is counted before the operation begins. The library has no such limit: a short expression over
- * two lists of thousands of entries would delay the workflows of all other users.
+ * Instruments every node of a parsed expression to charge the meter when it is evaluated. Where an operation takes
+ * longer for a larger value, the size of the value is charged before the operation starts.
  */
 export function meterExpression(root: SyntaxNode, meter: Meter): void {
   const seen = new Set<SyntaxNode>();
@@ -45,7 +46,7 @@ const free: CostOf = () => 0;
 const comparing = new Set(['==', '!=', '<', '<=', '>', '>=', 'in', '+', '*']);
 const searching = new Set(['contains', 'split']);
 
-/** The cost of using the value of each part. A part from which only one field or entry is read costs nothing. */
+/** The cost of using the value of each node. A node from which only one field or entry is read costs nothing. */
 function costsOf(nodes: ReadonlySet<SyntaxNode>): ReadonlyMap<SyntaxNode, CostOf> {
   const costs = new Map<SyntaxNode, CostOf>();
   for (const node of nodes) {
@@ -96,7 +97,7 @@ function countOf(value: unknown): number {
 
 /**
  * The size of a value: 1 for each value inside it, and 1 for each character. Counting stops once the size exceeds
- * `most`.
+ * `max`.
  */
 export function weightOf(value: unknown, most: number): number {
   let weight = 0;

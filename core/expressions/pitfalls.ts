@@ -1,3 +1,5 @@
+// Lints a valid CEL condition for likely mistakes, such as integer division, `.length` instead of `size()`, or `==` on
+// a fraction.
 import { callOf, fieldOf, partsOf, type SyntaxNode } from './syntax.ts';
 
 /** A valid expression. */
@@ -8,7 +10,7 @@ interface ReadText {
 
 const quoted = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g;
 
-/** Finds parts that are valid but probably do not do what the author expects, and says what to write instead. */
+/** Returns a warning for each likely mistake, saying what to write instead. */
 export function pitfallsOf({ text, root }: ReadText): readonly string[] {
   const comment = text.replaceAll(quoted, '""').includes('//')
     ? ['what follows // is a comment here; a division is /']
@@ -16,7 +18,7 @@ export function pitfallsOf({ text, root }: ReadText): readonly string[] {
   return [...comment, ...pitfallsIn(root, text, false)];
 }
 
-/** `isWhole`: the part is inside int(…), so the author expects a whole number. */
+/** `isInsideInt`: the node is inside int(…), so the author expects an integer. */
 function pitfallsIn(node: SyntaxNode, text: string, isWhole: boolean): readonly string[] {
   const own = isWhole ? undefined : pitfallOf(node, text);
   const meansWhole = isCallOf(node, 'int');
@@ -43,7 +45,7 @@ function isFraction({ op, args }: SyntaxNode): boolean {
   return op === 'value' && typeof args === 'number' && !Number.isInteger(args);
 }
 
-/** Whether the author's intent is clear: the value is certainly a double, or int(…) marks it as a whole number. */
+/** Whether the author's intent is clear: the value is certainly a double, or int(…) marks it as an integer. */
 function isDouble(node: SyntaxNode): boolean {
   if (node.op === 'value') return typeof node.args === 'number';
   if (['+', '-', '*', '/', '-_'].includes(node.op)) return partsOf(node).some(isDouble);

@@ -1,3 +1,5 @@
+// Parses, validates and evaluates CEL expressions within limits on length, depth and cost. Shared by the conditions of
+// steps (`when`) and of retries (`retry.when`).
 import { Environment, type ParseResult } from '@marcbachmann/cel-js';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
@@ -9,11 +11,11 @@ import type { SyntaxNode } from './syntax.ts';
 
 /**
  * Evaluates an expression with these values of its variables. Throws the errors of the library, and always throws when
- * the work exceeds `work`.
+ * the cost exceeds `budget`.
  */
 export type Program = (values: Readonly<Record<string, unknown>>, work: number) => unknown;
 
-/** The language and the names that one kind of condition can use. */
+/** The CEL environment and the variables of one kind of condition. */
 export interface Dialect {
   readonly language: Environment;
   readonly vocabulary: Vocabulary;
@@ -62,10 +64,7 @@ export interface Expression {
   readonly program: Program;
 }
 
-/**
- * Parses and checks an expression. The error tells the author what is wrong; it is the end of a sentence whose subject
- * the caller provides.
- */
+/** Parses and checks an expression. The error says what is wrong, as a clause for the caller to add a subject to. */
 export function readExpression(text: string, { language, vocabulary }: Dialect): Result<Expression, string> {
   if (text.length > limits.conditionCharacters)
     return fail(`is longer than ${limits.conditionCharacters} characters; let a task decide, and return true or false`);
@@ -106,7 +105,7 @@ function programOf(parsed: ParseResult): Program {
 }
 
 /**
- * Evaluates a condition. Never throws, and limits its work. The error says why the result is neither true nor false,
+ * Evaluates a condition within the cost budget. Never throws. The error says why the result is neither true nor false,
  * and never contains a value.
  */
 export function holds(

@@ -1,3 +1,5 @@
+// Parses and evaluates `retry.when`: a CEL expression over the error and the attempt number that decides whether a
+// failed task is retried.
 import { ok, type Result } from '#core/base/result.ts';
 import { holds, newLanguage, readExpression, remembered, type Dialect, type Program } from './read-expression.ts';
 import type { SyntaxNode } from './syntax.ts';

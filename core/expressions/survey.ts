@@ -1,3 +1,5 @@
+// Walks the syntax tree of a CEL condition to check that it uses only the allowed variables and functions, and to
+// collect the steps that it refers to.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { celNameOf } from './foreign-words.ts';
@@ -29,7 +31,7 @@ const methods = [...macros, 'size', 'contains', 'startsWith', 'endsWith', 'lower
 /** Names of `size` in other languages. */
 const lengths = ['len', 'length', 'count'];
 const typeNames = ['int', 'uint', 'double', 'string', 'bool', 'list', 'map', 'null_type', 'type'];
-/** The library never forgets a type that it has met. This limit keeps their number small. */
+/** The library caches every type that it meets, forever. This limit keeps their number small. */
 const deepestType = 4;
 
 interface Findings {
@@ -52,7 +54,7 @@ export function surveyExpression(root: SyntaxNode, vocabulary: Vocabulary): Resu
   return ok({ stepNames: [...steps], resultNames: [...results], usesResult });
 }
 
-/** Returns the first problem within a part. `variables` are those of the surrounding macros. */
+/** Returns the first problem within a node. `variables` are those of the enclosing macros. */
 function visit(node: SyntaxNode, findings: Findings, variables: readonly string[]): string | undefined {
   if (node.op === 'id') return visitName(String(node.args), findings, variables);
   const call = callOf(node);
@@ -152,7 +154,7 @@ function isName(node: SyntaxNode, name: string, variables: readonly string[]): b
   return node.op === 'id' && node.args === name && !variables.includes(name);
 }
 
-/** The greatest nesting depth of lists and maps in the types that a part can create. */
+/** The greatest nesting depth of lists and maps in the types that a node can create. */
 function typeDepthOf(node: SyntaxNode): number {
   const depths = partsOf(node).map(typeDepthOf);
   if (node.op === 'list' || node.op === 'map') return 1 + Math.max(0, ...depths);

@@ -1,3 +1,5 @@
+// Typed accessors for the syntax tree of the CEL library, which the other files of this folder walk.
+
 /** A node of the syntax tree that the CEL library creates, with the fields that this folder reads. */
 export interface SyntaxNode {
   readonly op: string;

@@ -1,10 +1,12 @@
+// Reads the queues that a Celery app declares, with their bindings and RabbitMQ arguments, from `task_queues` and the
+// `task_default_*` settings. Used to derive TaskQueues and routes from an existing app.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { settingOf, textSettingOf } from './celery-settings.ts';
 import type { Notes } from './notes.ts';
 import { usualDefaultQueue } from './task-queue-name.ts';
 import { isFields, named, type Fields } from './wire-signature.ts';
 
-/** Messages for this exchange with a fitting routing key reach the queue. */
+/** Messages sent to this exchange with a matching routing key reach the queue. */
 export interface Binding {
   readonly exchange: string;
   readonly type: string;
@@ -14,7 +16,7 @@ export interface Binding {
 /** A queue as an app declares it. */
 export interface AppQueue {
   readonly name: string;
-  /** Those of RabbitMQ, such as `x-max-priority`. */
+  /** RabbitMQ queue arguments, such as `x-max-priority`. */
   readonly arguments: Fields;
   readonly bindings: readonly Binding[];
 }
@@ -22,14 +24,14 @@ export interface AppQueue {
 export interface AppQueues {
   readonly defaultQueue: string;
   readonly listed: readonly AppQueue[];
-  /** The queue of this name, also if the app makes it only when a task goes there. */
+  /** The queue with this name, even if the app creates it only when a task is sent there. */
   named(name: string): AppQueue;
 }
 
 /** How Python prints a `kombu.Queue`. */
 const printedQueue = /<(?:unbound )?Queue (\S+) -> (?:<(?:unbound )?Exchange (?:''|(\S*))\((\w+)\)> -> ([^>\s]*))?/g;
 
-/** The name of a queue that is given as text, or as a `kombu.Queue` in JSON or in print. */
+/** The name of a queue that is given as a string, or as a `kombu.Queue` in JSON or in its `repr`. */
 export function queueNameIn(value: unknown): string | undefined {
   const name = isFields(value) ? value['name'] : value;
   return typeof name === 'string' ? ([...name.matchAll(printedQueue)][0]?.[1] ?? name) : undefined;
@@ -106,7 +108,9 @@ function queueOf(entry: Entry, usual: Binding, notes: Notes): AppQueue {
   };
 }
 
-/** Options of `kombu.Queue` that stand for arguments, each with the factor from its unit to RabbitMQ's. */
+/**
+ * Options of `kombu.Queue` that are shorthands for queue arguments, each with the factor from its unit to RabbitMQ's.
+ */
 const shortHands = [
   ['max_priority', 1],
   ['max_length', 1],

@@ -1,3 +1,4 @@
+// Parses `arpeggio_cache`, the signature option with which a Celery client turns on the result cache for a task.
 import { parseDurationMs } from '#core/base/duration.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { CachePolicy } from '#core/canvas/element.ts';
@@ -5,7 +6,7 @@ import { msIn, numberOf } from './celery-time.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { named, type Fields } from './wire-signature.ts';
 
-/** The option of a signature that becomes `cache` of its task. Celery has none like it. */
+/** The option's name. It becomes `cache` of the task; Celery has no equivalent. */
 export const cacheOption = 'arpeggio_cache';
 
 /** Reads `{ttl, version, sameImage}`, where a number is seconds. Throws `Untranslatable`. */

@@ -1,3 +1,5 @@
+// Translates the options of a Celery signature (queue, priority, countdown, eta, expires, time limits) into the options
+// of a canvas task. It warns about options that a Workflow does not support.
 import { defined } from '#core/base/defined.ts';
 import { parseSpelled } from '#core/base/json-part.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
@@ -14,15 +16,21 @@ import { readRetry, retryOption } from './retry-option.ts';
 import { cacheOption, cachePolicyOf } from './cache-option.ts';
 
 export interface OptionReading extends MessageReading {
-  /** The name of the TaskQueue for a queue of Celery's; undefined when there can be none. */
+  /** The name of the TaskQueue for a Celery queue. Undefined if there can be none. */
   readonly taskQueueOf: (queue: string) => string | undefined;
-  /** The options with which a client sends this task if the call says nothing else. `routeNote` is a warning about its queue. */
+  /**
+   * The options with which a client sends this task unless the call overrides them. `routeNote` is a warning about its
+   * queue.
+   */
   readonly declaredOf: (task: string) => Fields;
   /** Whether the client's broker serves the highest priority first, as RabbitMQ does. Redis serves 0 first. */
   readonly servesHighestFirst: boolean;
 }
 
-/** Options about the message itself, which the operator writes, and about the canvas that a task is part of. */
+/**
+ * Options that are ignored without a warning: they concern the message itself, which the operator writes, or the canvas
+ * around the task.
+ */
 const withoutMeaning: ReadonlySet<string> = new Set(
   `reply_to chord chain chord_size correlation_id origin delivery_mode
    retry retry_policy serializer compression add_to_parent ignore_result immutable retries replaced_task_nesting
@@ -36,7 +44,7 @@ const translated = [
 const mostUrgent = 9;
 const mostInMessage = 255;
 
-/** How a task is sent, from the options of its signature. Throws `Untranslatable`. */
+/** Throws `Untranslatable` for an invalid option. */
 export function callFieldsOf(task: string, given: Parts, place: string, reading: OptionReading): TaskOptions {
   noteOthers(given, place, reading.notes);
   const { routeNote, ...declared } = reading.declaredOf(task);
@@ -65,7 +73,10 @@ function retryIn(options: Fields, place: string, reading: OptionReading): TaskOp
   return { ...read.value, ...defined({ escalateTo: queueOf({ queue: read.value.escalateTo }, place, reading) }) };
 }
 
-/** Viewers see the key of each entry in the cache, which is a digest of the arguments. They could check guesses by it. */
+/**
+ * Turns the cache off for a task that hides its arguments. Viewers see the key of each cache entry, which is a digest
+ * of the arguments, and could use it to verify a guess.
+ */
 function cacheOf(options: Fields, { headers = {} }: SentMessage, place: string, notes: Notes): TaskOptions['cache'] {
   const policy = cachePolicyOf(options[cacheOption], place);
   const hiding = policy && reprHeaders.find((name) => headers[name] !== undefined);
@@ -82,7 +93,7 @@ function ownOptions(given: Parts): Fields {
   return Object.fromEntries(known.map(([name, value]) => [name, parseSpelled(value.text)]));
 }
 
-/** `above`: a priority of RabbitMQ that is higher than any of a Workflow. */
+/** `above` is set for a RabbitMQ priority that is higher than any priority of a Workflow. */
 function priorityOf(given: number | undefined, reading: OptionReading): { priority?: number; above?: number } {
   if (given === undefined) return {};
   const number = Math.min(Math.max(Math.trunc(given), 0), mostInMessage);
@@ -115,7 +126,7 @@ function givenQueue(value: unknown, place: string): string | undefined {
   throw new Untranslatable(`${place}.options.queue`, `is no name of a queue: ${named(stringifyJson(value))}`);
 }
 
-/** As in Celery, `countdown` counts before `eta`. */
+/** As in Celery, `countdown` takes precedence over `eta`. */
 function startOf(options: Fields, place: string, notes: Notes): TaskOptions {
   const { eta } = options;
   const countdown = numberIn(options, 'countdown', place) ?? 0;
@@ -125,12 +136,12 @@ function startOf(options: Fields, place: string, notes: Notes): TaskOptions {
 
 function expiryOf(expires: unknown, place: string, notes: Notes): Expiry | undefined {
   const after = numberOf(expires);
-  // A time that is over, as `deadline - now` may give, expires the task. A spec has no such duration.
+  // A zero or negative duration, as `deadline - now` may give, expires the task. A spec cannot express such a duration.
   if (after !== undefined) return msIn(after) > 0 ? { afterMs: msIn(after) } : { atMs: 0 };
   return isGiven(expires) ? { atMs: momentOf(expires, { place: `${place}.options.expires`, notes }) } : undefined;
 }
 
-/** A soft limit that is not below the hard one never acts in Celery. */
+/** A soft limit that is not below the hard limit has no effect in Celery, so it is dropped. */
 function limitsOf(options: Fields, place: string): TaskOptions {
   const hard = numberIn(options, 'time_limit', place) ?? 0;
   const soft = numberIn(options, 'soft_time_limit', place) ?? 0;

@@ -1,3 +1,6 @@
+// A Workflow for a sent canvas holds the canvas twice: as stored text, which runs, and as a spec, which people read.
+// This file decodes the text and verifies that the spec really describes it, so that a Workflow cannot run something
+// other than it shows.
 import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { BodyCall } from '#core/canvas/sent.ts';
@@ -9,7 +12,7 @@ import { stepsWithoutHidden } from './hidden-arguments.ts';
 import { shownSteps, type ShowValue } from './shown-spec.ts';
 import { isSameInSpec, valuesThatFit } from './shown-value.ts';
 
-/** The canvas in a stored text, if the spec shows it. The error is a clause about the text. */
+/** Returns the stored canvas if it matches the spec. The error is a clause such as "is damaged". */
 export function canvasShownBy(spec: WorkflowSpec, text: string): Result<Canvas, string> {
   const decoded = decodeSentCanvas(text);
   if (!decoded.ok) return decoded;
@@ -22,7 +25,7 @@ export function canvasShownBy(spec: WorkflowSpec, text: string): Result<Canvas, 
   return isShown ? ok(decoded.value) : fail('holds other tasks or arguments than the rest of the spec shows');
 }
 
-/** Whether each list of a folded group has one entry for each member, and no other task has such lists. */
+/** Whether each per-member list of a collapsed group has one entry per member, and no other task has such lists. */
 function hasAllMembers(root: Element): boolean {
   const counts = new Map<TaskElement, number>();
   for (const map of elementsIn(root)) {
@@ -36,7 +39,10 @@ function hasAllMembers(root: Element): boolean {
   });
 }
 
-/** The canvas for a run that no client waits for. The given ids stay with the original, whose results they name. */
+/**
+ * Copies a canvas for a run that no client waits for. The client ids stay with the original, whose results they
+ * identify.
+ */
 export function asCopy({ root, finally: last, sent }: Canvas, id: string): Canvas {
   const withoutIds = withTasks(root, ({ sent: own, byMember, ...task }) => {
     const [{ id: _, ...message }, { ids: __, ...lists }] = [own ?? {}, byMember ?? {}];

@@ -1,12 +1,14 @@
+// Builds the result that a Celery client reads under the id of a sent canvas, so that its `AsyncResult` works: PROGRESS
+// while the run is live, then SUCCESS, FAILURE or REVOKED.
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { celeryException, encodeException } from '#core/celery/exception.ts';
 import { decodeResultMeta, encodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 
-/** The state that Celery clients see while a canvas runs, as tasks commonly name it. */
+/** The custom state of a running canvas, under the name that Celery tasks commonly use. */
 const inProgress = 'PROGRESS';
 
-/** What a Celery client finds under the id of a canvas that runs. */
+/** The result for a running canvas, from the status of its Workflow. */
 export function progressText(
   id: string,
   { status, total }: { readonly status: WorkflowStatus; readonly total: number },
@@ -14,7 +16,7 @@ export function progressText(
   return progressOfTasks(id, { done: status.done ?? 0, total: status.total ?? total }, taskIdsIn(status));
 }
 
-/** The same from the numbers, and from the ids of the tasks that were sent. */
+/** The same from the task counts and the ids of the published tasks. */
 export function progressOfTasks(
   id: string,
   counts: { done: number; total: number },
@@ -24,10 +26,7 @@ export function progressOfTasks(
   return encodeResultMeta({ id, status: inProgress, resultText, children: childrenOf(taskIds), dateDone: null });
 }
 
-/**
- * What a Celery client finds under the id of a canvas that has ended. `stored` is the result of the run as it stands in the
- * result store, if it does.
- */
+/** The result for a canvas that has ended. `stored` is the run's own result from the result store, if it is there. */
 export function endText(
   id: string,
   { status, stored }: { readonly status: WorkflowStatus; readonly stored?: string | undefined },

@@ -1,3 +1,5 @@
+// Looks up a setting in the configuration that a Celery app reports, under its current, Django-prefixed or pre-4.0
+// name.
 import type { Fields } from './wire-signature.ts';
 
 /** What `celery inspect conf` shows for a value whose key sounds secret, as `routing_key` does. */

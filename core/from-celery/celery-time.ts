@@ -1,3 +1,4 @@
+// Parses the numbers, durations and datetimes in the options of Celery signatures.
 import { msOf } from '#core/base/iso-date.ts';
 import { isRawNumber, plainNumber, stringifyJson } from '#core/base/json-text.ts';
 import type { Notes } from './notes.ts';
@@ -27,8 +28,8 @@ interface Read {
 }
 
 /**
- * A datetime as kombu writes it, in milliseconds since 1970. kombu before 5.3 writes bare text, and `str()` puts a blank
- * before the time. One without a time zone counts as UTC, Celery's default.
+ * Parses a datetime as kombu writes it into milliseconds since 1970. kombu before 5.3 writes a bare string, and `str()`
+ * puts a space before the time. A datetime without a time zone counts as UTC, Celery's default.
  */
 export function momentOf(value: unknown, { place, notes }: Read): number {
   const given = isFields(value) && value['__type__'] === 'datetime' ? value['__value__'] : value;

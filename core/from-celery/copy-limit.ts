@@ -1,3 +1,5 @@
+// Protects the operator from a small sent canvas that expands to a huge one. A group copies its arguments and options
+// to each member, so nested groups can multiply a message of a few kilobytes without limit.
 import type { JsonPart } from '#core/base/json-part.ts';
 import { limits } from '#core/base/limits.ts';
 import { Untranslatable } from './untranslatable.ts';
@@ -12,15 +14,12 @@ interface Copied {
   readonly options: Parts;
 }
 
-/**
- * Counts the arguments and options that groups pass on to their members. Each member gets a copy, so a message of a few
- * kilobytes can become any number of them.
- */
+/** Counts the arguments and options that the groups of one canvas copy to their members. */
 export class CopyLimit {
   #copies = 0;
   #length = 0;
 
-  /** Throws `Untranslatable` if a canvas goes too far. */
+  /** Throws `Untranslatable` once the canvas exceeds the limit. */
   count({ args, kwargs, options }: Copied, place: string): void {
     this.#copies += args.length + kwargs.size + options.size;
     for (const { text } of [...args, ...kwargs.values(), ...options.values()]) this.#length += text.length;

@@ -1,3 +1,6 @@
+// Finds the default queue, priority and expiry of each task of a Celery app, from a worker's replies to `inspect
+// registered` and `inspect conf`. A Celery client applies these when it sends a task, but a serialized signature lacks
+// them, so the operator needs them to route a sent canvas.
 import { defined } from '#core/base/defined.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
 import { readAppQueues, type AppQueues } from './app-queues.ts';
@@ -8,15 +11,15 @@ import { destinationOf } from './route-destination.ts';
 import { usualDefaultQueue } from './task-queue-name.ts';
 import { isFields, named, type Fields } from './wire-signature.ts';
 
-/** The attribute in which the launcher gives each task the answer of the app's own router, as JSON of a `ToldRoute`. */
+/**
+ * The task attribute in which the launcher stores the decision of the app's own router, as the JSON of a
+ * `ReportedRoute`.
+ */
 export const routeAttribute = 'arpeggio_route';
 
 const decoratorNames = ['queue', 'routing_key', 'exchange', 'priority', 'expires'] as const;
 
-/**
- * Attributes of a task that the client uses when it sends it, and that a serialised signature lacks. All others are
- * known to the worker, which applies them itself.
- */
+/** The task attributes that affect sending. All others are known to the worker, which applies them itself. */
 export const declaredNames = [...decoratorNames, routeAttribute] as const;
 
 /** Where clients send a task. */
@@ -29,12 +32,13 @@ export interface ToldRoute {
   readonly doubt?: string;
 }
 
-/** How a client sends each task when the call says nothing else, by the name of the task: a `ToldRoute`, and `expires`. */
+/** The default sending options by task name: a `ReportedRoute`, and `expires`. */
 export type DeclaredOptions = Readonly<Record<string, Fields>>;
 
 /**
- * Reads what one worker answers to `registered`, asked for `declaredNames`, and to `conf`. A worker of a pool has asked
- * its router. For any other worker, the route follows from the settings, as far as they can be read.
+ * Reads one worker's replies to `registered`, queried for `declaredAttributeNames`, and to `conf`. A worker of a pool
+ * reports the decision of its router. For any other worker, the route is derived from the settings, as far as they can
+ * be read.
  */
 export function readDeclared(registered: unknown, conf: unknown): DeclaredOptions {
   const settings = isFields(conf) ? conf : {};
@@ -71,7 +75,7 @@ function toldIn(text: string | undefined): Fields | undefined {
   return isFields(told) ? told : undefined;
 }
 
-/** As in Celery, the task's own options count before those of `task_routes`. */
+/** As in Celery, the task's own options take precedence over those of `task_routes`. */
 function routeBySettings(
   task: string,
   own: Fields,

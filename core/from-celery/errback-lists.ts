@@ -1,9 +1,11 @@
+// Compares, deduplicates and counts the errbacks of a sent canvas. Celery's client copies an errback to many tasks, and
+// the translation must recognize those copies.
 import type { Element } from '#core/canvas/element.ts';
 import { Untranslatable } from './untranslatable.ts';
 
 const keys = new WeakMap<Element, string>();
 
-/** Equal for the copies that Celery's client makes of one errback, whichever body they were taken from. */
+/** A key that is equal for all copies of one errback, whichever chord body they were taken from. */
 function keyOf(errback: Element): string {
   const key = keys.get(errback) ?? JSON.stringify(errback, (name, value: unknown) => cleaned(name, value));
   keys.set(errback, key);
@@ -16,7 +18,7 @@ function cleaned(name: string, value: unknown): unknown {
   return Object.keys(rest).length === 0 ? undefined : rest;
 }
 
-/** Each errback once. Celery's `link_error` does not add one that a signature has already. */
+/** Removes duplicates, as Celery's `link_error` does not add an errback that a signature already has. */
 export function distinct(errbacks: readonly Element[]): readonly Element[] {
   return errbacks.length < 2 ? errbacks : [...new Map(errbacks.map((errback) => [keyOf(errback), errback])).values()];
 }
@@ -33,11 +35,16 @@ export function withErrbacks(element: Element, linkError: readonly Element[]): E
 
 const mostCopiedCharacters = 100_000_000;
 
-/** Counts the copies of errbacks. Errbacks of errbacks multiply, so a message of a few kilobytes can make any number. */
+/**
+ * Limits the total size of copied errbacks. Errbacks of errbacks multiply, so a message of a few kilobytes can expand
+ * without limit.
+ */
 export class ErrbackCopies {
   #characters = 0;
 
-  /** `more`: characters for work that makes no copy. Throws `Untranslatable` if a canvas goes too far. */
+  /**
+   * `extraCharacters` charges for work that makes no copy. Throws `Untranslatable` once the canvas exceeds the limit.
+   */
   count(errbacks: readonly Element[], more = 0): void {
     this.#characters += errbacks.reduce((sum, errback) => sum + keyOf(errback).length, more);
     if (this.#characters <= mostCopiedCharacters) return;

@@ -1,3 +1,5 @@
+// Finds the errbacks that Celery calls when a chord's header fails and its body therefore cannot run. The translation
+// of a sent canvas copies them to the header.
 import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';
@@ -5,12 +7,12 @@ import { withMembers } from '#core/canvas/inner-elements.ts';
 import { distinct, isAmong, type ErrbackCopies } from './errback-lists.ts';
 
 export interface Placing {
-  /** True: an errback is called once for each task that has it. False: once for the element that it was given to. */
+  /** True: an errback is called once for each task that has it. False: once for the element that it was attached to. */
   readonly asCelery: boolean;
   readonly copies: ErrbackCopies;
 }
 
-/** An errback, and the part of the body whose result it is about. */
+/** An errback, and the part of the body that it is attached to. */
 interface Found {
   readonly errback: Element;
   readonly of: Element;
@@ -18,9 +20,8 @@ interface Found {
 }
 
 /**
- * The errbacks that Celery calls when a chord's body cannot run, because its header failed (`chord_error_from_stack`
- * of celery/backends/base.py, 5.7.0). With `asCelery` each member of a group counts, and each errback is told about
- * its task of the body.
+ * Follows `chord_error_from_stack` of celery/backends/base.py, 5.7.0. With `asCelery`, each member of a group counts,
+ * and each errback receives its own task of the body as the failed request.
  */
 export function errbacksOfBody(body: Element, { asCelery, copies }: Placing): readonly Element[] {
   const found = foundIn(body, false, copies);
@@ -32,12 +33,15 @@ export function errbacksOfBody(body: Element, { asCelery, copies }: Placing): re
   });
 }
 
-/** Of the steps after a header, the one that has the errbacks. Groups before it are headers themselves. */
+/**
+ * Of the steps after a header, the one that acts as the body and has the errbacks. Groups before it are headers
+ * themselves.
+ */
 export function bodyIn(steps: readonly Element[]): Element | undefined {
   return steps.find(({ kind }) => kind !== 'Group') ?? steps.at(-1);
 }
 
-/** Looking at an element costs about as much as copying so many characters. */
+/** The cost of visiting one element, in copied characters. */
 const charactersOfVisit = 20;
 
 function foundIn(element: Element, isInGroup: boolean, copies: ErrbackCopies): readonly Found[] {
@@ -65,7 +69,10 @@ function foundInChain(steps: readonly Element[], isInGroup: boolean, copies: Err
   return foundIn(last, true, copies).filter(({ errback }) => isOfFirst(errback));
 }
 
-/** The arguments of a sent canvas never name results, so each is one text. */
+/**
+ * Makes an errback receive the body's task as the failed call. The arguments of a sent canvas never refer to results,
+ * so each is plain JSON text.
+ */
 function toldOfBody({ errback, of, isInGroup }: Found): Element {
   if (of.kind !== 'Task') return errback;
   const call = { task: of.task, args: of.args as readonly JsonText[], kwargs: of.kwargs as JsonText };
@@ -73,7 +80,7 @@ function toldOfBody({ errback, of, isInGroup }: Found): Element {
   return withFirstTasks(errback, (task) => ({ ...task, sent: { ...task.sent, inPlaceOf } }));
 }
 
-/** An element whose first tasks, which get its input, are changed. */
+/** Applies `change` to the first tasks of an element: those that get its input. */
 function withFirstTasks(element: Element, change: (task: TaskElement) => Element): Element {
   const inner = (member: Element): Element => withFirstTasks(member, change);
   switch (element.kind) {

@@ -1,3 +1,5 @@
+// Collapses a wide group of similar signatures in a sent canvas into a map. The plan then needs one step instead of one
+// for each member, and the Workflow's spec stays small.
 import { defined } from '#core/base/defined.ts';
 import { arrayOf } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -8,15 +10,21 @@ import type { SentMessage } from '#core/canvas/sent.ts';
 import { isNamedOrWaits, stepsOf } from './translate-element.ts';
 import { bare } from './translate-task.ts';
 
-/** Groups up to this size are written out, so that their members can be seen one by one. */
+/** Groups up to this size are not collapsed, so that their members stay visible individually. */
 export const widestWrittenGroup = 20;
-/** A map has a list as long as the group for each name, so members with names of their own are written out. */
+/**
+ * A collapsed group stores one list, as long as the group, for each header name. A group with more names is not
+ * collapsed.
+ */
 const mostHeaderNames = 64;
 
-/** `Sayable`: only groups that a `map` of a spec says exactly. `All`: every group whose members have one shape. */
+/**
+ * `Sayable`: collapse only the groups that a `map` in a spec can express exactly. `All`: every group whose members have
+ * the same shape.
+ */
 export type Folding = 'Sayable' | 'All';
 
-/** The element with its wide groups as maps, which need no step for each member. */
+/** Replaces the wide groups in an element with maps. */
 export function folded(element: Element, folding: Folding, hasInput = false): Element {
   const fold = (members: readonly Element[], { maxFailures }: FailureBound): MapElement | undefined => {
     const map = mapOf(members);
@@ -39,14 +47,17 @@ export function folded(element: Element, folding: Folding, hasInput = false): El
   return { kind: 'Chain', members: [map, ...stepsOf(body)], ...bare, ...place };
 }
 
-/** The first task that the element runs, if there is one that alone gets its input. */
+/** The first task of an element, if a single task gets its input. */
 export function headOf(element: Element): TaskElement | undefined {
   if (element.kind === 'Task') return element;
   const [first] = element.kind === 'Chain' ? element.members : [];
   return first === undefined ? undefined : headOf(first);
 }
 
-/** A map of a spec gives its items to its first task, and not the result of the step before. */
+/**
+ * A map in a spec passes its first task the item, and not the result of the previous step. Only that task's positional
+ * arguments may differ between members.
+ */
 function isSayable({ each }: MapElement, hasInput: boolean): boolean {
   const head = headOf(each);
   if (head === undefined || (hasInput && !head.immutable)) return false;
@@ -55,7 +66,10 @@ function isSayable({ each }: MapElement, hasInput: boolean): boolean {
   );
 }
 
-/** Undefined unless the members differ only in arguments, ids and headers. Folded members hold no map and no name. */
+/**
+ * Undefined unless the members differ only in arguments, ids and headers. Members that contain a map or a name are not
+ * collapsed.
+ */
 function mapOf(members: readonly Element[]): MapElement | undefined {
   const [first] = members;
   if (first === undefined || members.length <= widestWrittenGroup || members.length > limits.mapItems) return undefined;
@@ -84,12 +98,12 @@ function shapeOf(member: Element): string {
   );
 }
 
-/** What members of one map cannot differ in. */
+/** The message options that must be equal for all members of a map. */
 function sharedPart({ id: _, rootId: __, parentId: ___, headers: ____, ...rest }: SentMessage = {}): SentMessage {
   return rest;
 }
 
-/** One task that stands for the same task of every member. */
+/** Merges the corresponding task of every member into one, with the differences in `byMember`. */
 function taskForAll({ sent: ofFirst, ...first }: TaskElement, all: readonly TaskElement[]): TaskElement {
   const args = differing(all.map((task) => arrayOf(task.args as readonly JsonText[])));
   const kwargs = differing(all.map((task) => task.kwargs as JsonText));

@@ -1,3 +1,5 @@
+// Redacts the arguments that a Celery client hid with `argsrepr` or `kwargsrepr`, so that they do not appear in the
+// Workflow spec that displays a sent canvas.
 import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import type { Element, MapElement, Steps, TaskElement } from '#core/canvas/element.ts';
@@ -15,17 +17,17 @@ export function hidesArguments(element: Element): boolean {
   return tasksIn(element).some((task) => reprHeaders.some((name) => hasHeader(task, name)));
 }
 
-/** Of a folded group, one member is enough. */
+/** In a collapsed group, one member with the header is enough. */
 function hasHeader({ sent, byMember }: TaskElement, name: ReprHeader): boolean {
   return (sent?.headers?.[name] ?? byMember?.headers?.[name]) !== undefined;
 }
 
-/** The same steps, with a mark in place of the arguments that `argsrepr` and `kwargsrepr` hide. Repeats change nothing. */
+/** Replaces the hidden arguments with a placeholder. Idempotent. */
 export function withoutHidden(root: Element): Element {
   return hidesArguments(root) ? marked(root) : root;
 }
 
-/** Like `withoutHidden`, for the tasks of `finally` too. */
+/** Like `redactHiddenArguments`, but also for the tasks of `finally`. */
 export function stepsWithoutHidden({ root, finally: last }: Steps): Steps {
   return { root: withoutHidden(root), finally: last.map(markedTask) };
 }
@@ -52,13 +54,13 @@ function markedTask(task: TaskElement): TaskElement {
   };
 }
 
-/** An errback's copy of a chord's body does not say what that body hides. */
+/** An errback's copy of a chord's body does not record which arguments that body hides, so all of them are redacted. */
 function withoutBodyArguments(sent: SentMessage): SentMessage {
   const inPlaceOf = sent.inPlaceOf && { ...sent.inPlaceOf, args: [hiddenValue], kwargs: hiddenKwargs };
   return { ...sent, ...defined({ inPlaceOf }) };
 }
 
-/** Items are positional arguments of a task, but named ones of Celery's `map`. So either text hides them. */
+/** Items are positional arguments of a task, but keyword arguments of Celery's `map`. So either header hides them. */
 function markedItems(map: MapElement): MapElement {
   const { over, each, unpack } = map;
   if (over.from !== 'List' || !hidesArguments(each)) return map;

@@ -1,18 +1,20 @@
+// Collects the client ids and queues of a sent canvas from its raw JSON. It works on canvases that were rejected, so it
+// assumes nothing about their shape or depth.
 import { fieldsOf } from '../base/json-fields.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { stepTask } from './step-task.ts';
 
-/** What the signatures of a canvas say about their messages. */
+/** The task ids and queues that the signatures of a canvas set. */
 export interface IdsInCanvas {
   readonly ids: readonly string[];
-  /** Names on the wire. */
+  /** The broker's names of the queues. */
   readonly queues: readonly string[];
 }
 
 /**
- * The `task_id`s of the tasks and callbacks in the arguments of `arpeggio.run`. It reads canvases that are refused, so it
- * expects nothing of their shape, and has no limit on their depth. It never looks into the arguments of a task.
+ * Finds the `task_id` of each task and callback in the arguments of `arpeggio.run`. It never looks into the arguments
+ * of a task.
  */
 export function idsInCanvas(argsText: string, kwargsText: string): IdsInCanvas {
   const [ids, queues] = [new Set<string>(), new Set<string>()];

@@ -1,3 +1,5 @@
+// Decides what the operator does with a message from a canvas queue: run the canvas that it carries, start a
+// WorkflowTemplate, or reject it with a result that the Celery client sees.
 import { defined } from '#core/base/defined.ts';
 import { JsonPart, parseSpelled } from '#core/base/json-part.ts';
 import { arrayOf, objectOf } from '#core/base/json-span.ts';
@@ -17,10 +19,10 @@ import { translateCanvas, type Surroundings, type Translation } from './translat
 import { Untranslatable } from './untranslatable.ts';
 import type { Fields } from './wire-signature.ts';
 
-/** The task by whose name Celery clients send canvases. No worker has it. */
+/** The task name under which Celery clients send canvases. No worker implements it. */
 export const runTask = 'arpeggio.run';
 
-/** What becomes of a message in a queue for canvases: a Workflow, or an end that the client sees under the message's id. */
+/** `End` rejects the message: the status and exception are stored under its id. */
 export type CanvasVerdict =
   | { readonly verdict: 'Run'; readonly canvas: Canvas; readonly translation: Translation }
   | { readonly verdict: 'Template'; readonly call: TemplateCall; readonly caller: TemplateCaller }
@@ -46,7 +48,7 @@ export function judgeMessage(message: TaskMessage, { nowMs, ...context }: Canvas
     : judgeCall(name, message, { nowMs, ...context });
 }
 
-/** They stand in an annotation, and all annotations of an object may have 256 KiB. */
+/** The caller's headers are stored in an annotation, and all annotations of an object are limited to 256 KiB. */
 const mostCallerHeaderBytes = 64 * 1024;
 
 function judgeCall(name: string, message: TaskMessage, { nowMs, mostHeaderBytes }: CanvasContext): CanvasVerdict {
@@ -74,7 +76,7 @@ function judgeCanvas(
   return translated(canvas ?? '', sentRunOf(message, asCelery === true), {
     ...{ ...context, run, options: objectOf(options) },
     finally: last === undefined ? undefined : JsonPart.of(message.kwargsText).fields()?.get('finally'),
-    // `arpeggio_celery` has asked the app's router itself.
+    // `arpeggio_celery` has already applied the app's router.
     ...(asCelery === true ? { asCelery, declaredOf: () => ({}) } : {}),
   });
 }
@@ -125,7 +127,7 @@ function refused(sentence: string): CanvasVerdict {
   return ended('FAILURE', canvasError(sentence));
 }
 
-/** The exception for a canvas that cannot be a Workflow. Celery clients make up the class. */
+/** The exception for a canvas that cannot be translated. Celery clients create the class dynamically. */
 export function canvasError(sentence: string): CeleryException {
   return { type: 'CanvasError', module: 'arpeggio', messageText: stringifyJson([sentence]) };
 }

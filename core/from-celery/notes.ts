@@ -1,4 +1,7 @@
-/** What a translation left out or read in one of several ways: one sentence for each kind, about its first place. */
+/**
+ * Collects warnings about what a translation from Celery omitted or found ambiguous. Only the first warning of each
+ * kind is kept.
+ */
 export class Notes {
   readonly #byKind = new Map<string, string>();
 

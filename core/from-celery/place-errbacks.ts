@@ -1,3 +1,6 @@
+// Moves the errbacks of a sent canvas from where a Celery client attaches them to where the engine must call them.
+// Celery keeps those of a chord on the tasks of its body, and also calls them when the header fails. The engine never
+// calls the errback of a skipped step, so the header gets copies.
 import { defined } from '#core/base/defined.ts';
 import type { Element } from '#core/canvas/element.ts';
 import { elementsIn, withMembers } from '#core/canvas/inner-elements.ts';
@@ -6,11 +9,7 @@ import { distinct, ErrbackCopies, isAmong, withErrbacks } from './errback-lists.
 import { bodyIn, errbacksOfBody, type Placing } from './errbacks-of-body.ts';
 import { bare } from './translate-task.ts';
 
-/**
- * Moves errbacks from where a Celery client keeps them to where the engine calls them. Celery keeps those of a chord
- * at the tasks of its body, and also calls them when the header fails. The engine never calls the errback of a skipped
- * step, so the header gets copies. Groups are not folded yet, so a map is one task of Celery's. Throws `Untranslatable`.
- */
+/** Runs before groups are collapsed, so a map here is a single Celery task. Throws `Untranslatable`. */
 export function placeErrbacks(root: Element, { asCelery }: Pick<Placing, 'asCelery'>): Element {
   return elementsIn(root).some(hasHandlers) ? placed(root, { asCelery, copies: new ErrbackCopies() }) : root;
 }
@@ -24,11 +23,13 @@ function hasHandlers({ link, linkError }: Element): boolean {
   return link.length + linkError.length > 0;
 }
 
-/** Leaves errbacks at tasks alone, as Celery does when it sends a canvas. Those of a chord are not for its header. */
+/**
+ * Moves all errbacks down to tasks, as Celery does when it sends a canvas. Those of a chord do not apply to its header.
+ */
 function handedDown(element: Element, given: readonly Element[], placing: Placing): Element {
   placing.copies.count(given);
   const errbacks = distinct([...element.linkError, ...given]);
-  // Celery calls each errback in the task's own list, also an equal one.
+  // Celery calls every errback in the task's own list, even duplicates.
   const more = errbacks.slice(distinct(element.linkError).length);
   if (element.kind === 'Task' || element.kind === 'Map') return withErrbacks(element, [...element.linkError, ...more]);
   const down = (member: Element, isHeader = false): Element => handedDown(member, isHeader ? [] : errbacks, placing);
@@ -69,7 +70,10 @@ function withoutCopiesWithin(element: Element, isCopy: IsCopy): Element {
   return { ...element, header, body: without(element.body) };
 }
 
-/** A chord whose header gets errbacks becomes a chain of header and body, because a header is no element. */
+/**
+ * A chord whose header gets errbacks becomes a chain of header and body, because a header is not an element and cannot
+ * have any.
+ */
 function withHeaderCopies(element: Element, placing: Placing): Element {
   const copiesOf = (body: Element | undefined): readonly Element[] =>
     body === undefined ? [] : errbacksOfBody(body, placing);
@@ -90,7 +94,7 @@ function withHeaderCopies(element: Element, placing: Placing): Element {
   return { ...place, kind: 'Chain', members: [group, inner(body)] };
 }
 
-/** Adds errbacks to the group with which a step ends, if it does: that group is the header of the next step. */
+/** If a step ends with a group, adds the errbacks to that group, because it is the header of the next step. */
 function withCopiesAtEnd(step: Element, copiesOf: () => readonly Element[]): Element {
   if (step.kind === 'Chord') return { ...step, body: withCopiesAtEnd(step.body, copiesOf) };
   if (step.kind === 'Chain')
@@ -102,13 +106,16 @@ function withCopiesAtEnd(step: Element, copiesOf: () => readonly Element[]): Ele
   return withErrbacks(header, [...step.linkError, ...copies]);
 }
 
-/** When an inner chord fails, the outer header fails too. An errback of both is called for the outer one alone. */
+/** When an inner chord fails, the outer header fails too. An errback of both is called only for the outer one. */
 function withoutInnerCopies(element: Element, isCopy: IsCopy): Element {
   const within = withMembers(element, (member) => withoutInnerCopies(member, isCopy));
   return within.kind === 'Group' || within.kind === 'Chord' ? withoutCopies(within, isCopy) : within;
 }
 
-/** A group as handler is as good as its members, while a spec can list them. A handler may hold errbacks itself. */
+/**
+ * Flattens a handler that is a plain group into its members, as long as a spec can list that many. Also relocates the
+ * errbacks within handlers.
+ */
 function withPlacedHandlers(element: Element, placing: Placing): Element {
   const within = withMembers(element, (member) => withPlacedHandlers(member, placing));
   if (!hasHandlers(within)) return within;

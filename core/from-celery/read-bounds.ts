@@ -1,13 +1,12 @@
+// Reads `maxFailures`, `maxParallel` and `batch`, which `arpeggio/client` writes into the `kwargs` of a group, chord or
+// map signature.
 import { parseSpelled } from '#core/base/json-part.ts';
 import type { MapElement } from '#core/canvas/element.ts';
 import { isGiven, type WireSignature } from './wire-signature.ts';
 
 type Bounds = Pick<MapElement, 'maxFailures' | 'maxParallel' | 'batch'>;
 
-/**
- * The bounds that `arpeggio/client` writes into the `kwargs` of a composite. They are checked with the spec that shows the
- * canvas.
- */
+/** The values are not validated here, but later, as part of the spec that displays the canvas. */
 export function readBounds({ kwargs }: WireSignature, names: readonly (keyof Bounds)[] = ['maxFailures']): Bounds {
   return Object.fromEntries(
     names.flatMap((name) => {

@@ -1,19 +1,21 @@
+// Parses a Celery app's `task_routes` setting, as reported in JSON, into a routing table. Router functions and regular
+// expressions cannot be evaluated outside of Python, so they are listed separately.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { isGlob, matchesGlob } from '#core/routing/glob.ts';
 import { isFields, type Fields } from './wire-signature.ts';
 
-/** One line of `task_routes`: a task's name or a glob, and the options with which such a task is sent. */
+/** One entry of `task_routes`: a task name or a glob, and the options with which matching tasks are sent. */
 export interface RouteLine {
   readonly pattern: string;
   readonly options: Fields;
 }
 
 export interface CeleryRoutes {
-  /** In Celery's order: the first line that fits a task counts. Lines that can never count are left out. */
+  /** In Celery's order: the first entry that matches a task wins. Entries that can never match are omitted. */
   readonly lines: readonly RouteLine[];
-  /** Routers that only Python can ask, as they are printed. */
+  /** The printed form of routers that only Python can call. */
   readonly functions: readonly string[];
-  /** Lines whose pattern is a regular expression, or a glob with a class of characters. */
+  /** Entries whose pattern is a regular expression, or a glob with a character class. */
   readonly expressions: readonly RouteLine[];
 }
 
@@ -40,12 +42,12 @@ export function readRoutes(value: unknown): CeleryRoutes {
   };
 }
 
-/** The line that counts for a task. Within one router, a name counts before a glob. */
+/** The entry that applies to a task. Within one router, an exact name takes precedence over a glob. */
 export function lineOf(task: string, { lines }: CeleryRoutes): RouteLine | undefined {
   return lines.find(({ pattern }) => pattern === task) ?? lines.find(({ pattern }) => matchesGlob(pattern, task));
 }
 
-/** Undefined for a router that is no table. */
+/** Undefined for a router that is not a table. */
 function linesOf(router: unknown): readonly RouteLine[] | undefined {
   const pairs: unknown = isFields(router) ? Object.entries(router) : isPair(router) ? [router] : router;
   if (!Array.isArray(pairs) || !pairs.every(isPair)) return undefined;

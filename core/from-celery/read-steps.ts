@@ -1,4 +1,5 @@
-// Reads a serialised signature of Celery as the steps that run. `translate-canvas.ts` adds the spec that shows them.
+// Translates a serialized Celery signature into the elements that run, with their handlers and `finally` tasks.
+// `translate-canvas.ts` adds the Workflow spec that displays them.
 import { JsonPart } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Steps } from '#core/canvas/element.ts';
@@ -14,7 +15,7 @@ import { noParts } from './wire-signature.ts';
 export interface StepSurroundings extends Partial<Omit<Reading, 'notes' | 'copyLimit'>> {
   /** Options of the call that sent the canvas, as the text of an object: `eta`, `link`, `link_error`. */
   readonly options?: JsonText;
-  /** The signatures that run at the very end. */
+  /** The signatures that run after everything else has ended. */
   readonly finally?: JsonPart | undefined;
 }
 

@@ -1,3 +1,5 @@
+// Parses `arpeggio_retry`, the signature option with which a Celery client sets a Workflow's retry policy for a task,
+// and converts a policy back to the form of a spec.
 import { defined } from '#core/base/defined.ts';
 import type { RetryPolicy } from '#core/canvas/element.ts';
 import { retryOf } from '#core/canvas/normalise.ts';
@@ -8,12 +10,15 @@ import { unknownField } from '#core/resources/spec-walk.ts';
 import { numberOf, spanOf } from './celery-time.ts';
 import type { Fields } from './wire-signature.ts';
 
-/** The option of a signature that becomes `retry` of its task. Celery's own `retry` is about sending the message. */
+/** The option's name. Celery's own `retry` option is about publishing the message. */
 export const retryOption = 'arpeggio_retry';
 
 const spans: ReadonlySet<string> = new Set(['backoff', 'maxBackoff']);
 
-/** Reads the fields of a Workflow's `retry`, where a time may also be seconds. The error names the field. */
+/**
+ * Accepts the fields of a Workflow's `retry`, where a duration may also be a number of seconds. The error names the
+ * field.
+ */
 export function readRetry(given: unknown): Result<RetryPolicy, string> {
   if (typeof given !== 'object' || given === null || Array.isArray(given))
     return fail('give an object such as { maxRetries: 3 }');
@@ -36,7 +41,7 @@ function withSpan([name, value]: readonly [string, unknown]): readonly [string, 
   return [name, seconds !== undefined && seconds >= 0 ? spanOf(seconds) : value];
 }
 
-/** A policy as a spec has it. Only the number of retries is shown also if it is the default. */
+/** Converts a policy to the `retry` of a spec, omitting defaults except for the number of retries. */
 export function shownRetry({
   backoffMs,
   maxBackoffMs,

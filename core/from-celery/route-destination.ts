@@ -1,11 +1,13 @@
+// Resolves the queue, exchange and routing key of a Celery route to the one queue that its messages reach, by emulating
+// direct, topic and fanout exchanges.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { queueNameIn, type AppQueues, type Binding } from './app-queues.ts';
 import { hiddenValue } from './celery-settings.ts';
 import { named, type Fields } from './wire-signature.ts';
 
 /**
- * The queue that a message with these options reaches, or a clause that says why no single queue is known. It follows
- * Celery's `send_task_message` and then the bindings, as `app_routes.py` of the launcher does.
+ * The error is a clause that says why no single queue is known. Follows Celery's `send_task_message` and then the
+ * bindings, as the launcher's `app_routes.py` does.
  */
 export function destinationOf(options: Fields, queues: AppQueues): Result<string, string> {
   const address = { exchange: nameIn(options['exchange']), key: nameIn(options['routing_key']) };
@@ -16,7 +18,7 @@ export function destinationOf(options: Fields, queues: AppQueues): Result<string
   const exchange = usedExchange(options, queues.named(name).bindings[0]);
   if (exchange === undefined || address.key === undefined) return ok(name);
   const found = boundTo({ exchange, key: address.key }, queues);
-  // An app that names a queue beside a key means the key of that queue.
+  // If a route names both a queue and a routing key, and the key resolves to no single queue, the named queue is meant.
   return found.ok || queue === undefined ? found : ok(name);
 }
 

@@ -1,3 +1,5 @@
+// Parses the keyword arguments of `arpeggio.run`, with which a Celery client sets options of the entire run, such as
+// its deadline.
 import { numberOf, spanOf } from './celery-time.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { named, type Fields } from './wire-signature.ts';
@@ -6,7 +8,9 @@ import { named, type Fields } from './wire-signature.ts';
 const runArguments = ['deadline', 'ttlAfterFinished', 'maxParallel', 'defaultQueue', 'showResult', 'noCache'] as const;
 const spans: ReadonlySet<string> = new Set(['deadline', 'ttlAfterFinished']);
 
-/** Reads them, also in Python's spelling: `ttl_after_finished=3600`. A number is seconds. Throws `Untranslatable`. */
+/**
+ * Also accepts Python's spelling: `ttl_after_finished=3600`. A numeric duration is in seconds. Throws `Untranslatable`.
+ */
 export function readRunArguments(kwargs: Fields, other?: string): Fields {
   return Object.fromEntries(
     Object.entries(kwargs).map(([given, value]) => {

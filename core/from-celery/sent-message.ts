@@ -1,3 +1,5 @@
+// Extracts the task id, custom headers and stamps from the options of a Celery signature, so that the engine can
+// publish the task with the same ones as Celery would.
 import { defined } from '#core/base/defined.ts';
 import { JsonPart } from '#core/base/json-part.ts';
 import { objectOf } from '#core/base/json-span.ts';
@@ -19,7 +21,7 @@ const asHeaders = [
   ['kwargsrepr', 'kwargsrepr'],
 ] as const;
 
-/** The options that `sentMessageIn` reads, beside the stamps. */
+/** The options that `readMessageOptions` reads, in addition to the stamps. */
 export const messageOptions: readonly string[] = [
   ...['task_id', 'root_id', 'parent_id', 'headers', 'stamped_headers'],
   ...asHeaders.map(([option]) => option),
@@ -33,7 +35,7 @@ export interface MessageReading {
 
 const longestHeaderName = 255;
 
-/** The check of a task's headers, to which those of the whole canvas are added. */
+/** Builds the check that a task's headers, together with those of the entire canvas, fit into `maxBytes`. */
 export function headersUpTo(mostBytes: number, ofCanvas: SentMessage['headers'] = {}): MessageReading['checkHeaders'] {
   const sizeOf = (headers: Iterable<readonly [string, string]>): number =>
     [...headers].reduce((sum, [name, text]) => sum + name.length + text.length, 0);
@@ -47,7 +49,7 @@ export function headersUpTo(mostBytes: number, ofCanvas: SentMessage['headers'] 
   };
 }
 
-/** The id and the headers that Celery would make of these options. Throws `Untranslatable`. */
+/** The id and the headers that Celery would derive from these options. Throws `Untranslatable`. */
 export function sentMessageIn(options: Parts, place: string, { notes, checkHeaders }: MessageReading): SentMessage {
   const headers = new Map<string, JsonText>();
   for (const [option, header] of asHeaders) {
@@ -75,7 +77,7 @@ export function sentMessageIn(options: Parts, place: string, { notes, checkHeade
 function idIn(options: Parts, name: string, place: string): string | undefined {
   const value = options.get(name);
   if (!isGiven(value)) return undefined;
-  // kombu writes a `UUID` as an object with its digits.
+  // kombu writes a `UUID` as an object with its hex digits.
   const digits = value.fields()?.get('__value__')?.fields()?.get('hex')?.string;
   const id = value.string ?? digits?.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   if (id === undefined)
@@ -96,8 +98,8 @@ export function stampsIn(options: Parts): Parts {
 }
 
 /**
- * The options of a signature that is applied with `given`. Those count before its own, as in Celery, except for its
- * group and its stamps. Headers and stamps of both are kept.
+ * Merges the options of a signature with those that it inherits. As in Celery, the inherited ones take precedence,
+ * except for the group and the stamps. Headers and stamps of both are kept.
  */
 export function mergedOptions(own: Parts, given: Parts): Parts {
   if (given.size === 0) return own;

@@ -1,3 +1,5 @@
+// Renders a sent canvas as the spec of a Workflow, so that users can read it with kubectl. A stored canvas runs only if
+// its Workflow still has exactly this spec, so any change to the output needs a new format in `sent-text.ts`.
 import { defined } from '#core/base/defined.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import { arrayOf, elements } from '#core/base/json-span.ts';
@@ -12,13 +14,13 @@ import { shownRetry } from './retry-option.ts';
 import { isNamedOrWaits } from './translate-element.ts';
 import type { Fields } from './wire-signature.ts';
 
-/** Stands in `args` of an abridged spec for all arguments of a task. */
+/** The placeholder in `args` of an abridged spec, for all arguments of a task. */
 export const notShown = '(not shown)';
 
-/** Gives the value in the spec for an argument of this task. Absent: the spec is abridged, and has no arguments. */
+/** Converts an argument of a task to its value in the spec. Undefined: the spec is abridged, and has no arguments. */
 export type ShowValue = ((text: JsonText, task: string) => unknown) | undefined;
 
-/** The steps of a spec that shows a sent canvas. */
+/** The part of a spec that lists the steps of a sent canvas. */
 export function shownSteps({ root, finally: last }: Steps, show: ShowValue): SpecElement & { finally?: Signature[] } {
   return {
     ...shownElement(root, show),
@@ -26,10 +28,7 @@ export function shownSteps({ root, finally: last }: Steps, show: ShowValue): Spe
   };
 }
 
-/**
- * The element of a spec that shows an element of a sent canvas. Both have the same steps at the same paths. A stored canvas
- * runs only if its Workflow still has this spec, so a change here needs a new format in `sent-text.ts`.
- */
+/** Renders one element. The element and its spec have the same steps at the same paths. */
 export function shownElement(element: Element, show: ShowValue): SpecElement {
   const handlers = (all: Element['link']) =>
     all.length === 0 ? undefined : all.map((each) => shownElement(each, show));
@@ -122,7 +121,7 @@ function shownFolded(each: Element, count: number, show: ShowValue): MapSpec {
   return shownCalls({ each, head, count }, show);
 }
 
-/** A folded group as a map whose items are the positional arguments of its first task. */
+/** Renders a collapsed group as a map whose items are the positional arguments of its first task. */
 function shownCalls(
   { each, head, count }: { readonly each: Element; readonly head: TaskElement; readonly count: number },
   show: NonNullable<ShowValue>,
@@ -159,7 +158,7 @@ function rangeOf(items: readonly JsonText[]): MapSpec['range'] {
   return start === 0 ? count : { start, stop: start + count };
 }
 
-/** A task without handlers and name is written beside `over`, anything else as `each`. */
+/** A task without handlers or a name is written inline next to `over`, anything else as `each`. */
 function shownEach(each: Element, show: ShowValue): MapSpec {
   if (each.kind !== 'Task' || each.link.length + each.linkError.length > 0 || isNamedOrWaits(each))
     return { each: shownElement(each, show) };

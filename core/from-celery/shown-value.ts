@@ -1,3 +1,5 @@
+// Converts a task argument from a Celery client to the nearest value that a Workflow's spec can hold. Kubernetes cannot
+// store NaN, numbers beyond 64 bits, or the difference between `1.0` and `1`.
 import { isRawNumber, parseJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { strictJson } from '#core/base/python-json.ts';
@@ -6,17 +8,23 @@ import { namedResultKey } from '#core/resources/named-result.ts';
 const longInteger = /^-?\d{19,}$/;
 const int64Max = 2n ** 63n - 1n;
 
-/** Hears how a value in a spec differs from the one that was sent: `NaN, which becomes text`. */
+/**
+ * Called when the value in the spec differs from the one that was sent, with a clause such as `NaN, which becomes
+ * text`.
+ */
 export type Differs = (kind: string, clause: string) => void;
 
-/** The nearest value that a Workflow's spec can hold. */
+/** Converts JSON text, reporting each difference to `onLoss`. */
 export function shownValue(text: JsonText, differs?: Differs): unknown {
   const strict = strictJson(text);
   if (strict !== text) differs?.('NaN', 'NaN or Infinity, which YAML gives to the task as text');
   return nearest(parseJson(strict), differs);
 }
 
-/** `shownValue` for the arguments of one spec. After those that fit, `isFull` is true and the values mean nothing. */
+/**
+ * A `toSpecValue` with a size budget for the arguments of one spec. Once it is exceeded, `isFull` is true and the
+ * values are meaningless.
+ */
 export function valuesThatFit(): { readonly show: (text: JsonText) => unknown; readonly isFull: () => boolean } {
   let room: number = limits.shownSpecBytes;
   const show = (text: JsonText): unknown => {
@@ -56,7 +64,10 @@ function isInt64(whole: bigint): boolean {
   return whole <= int64Max && whole >= -int64Max - 1n;
 }
 
-/** Whether the API server may have made one of the other. It drops some nulls, sorts keys and spells numbers anew. */
+/**
+ * Whether two values are equal apart from what the API server changes: it drops some nulls, sorts keys and reformats
+ * numbers.
+ */
 export function isSameInSpec(one: unknown, other: unknown): boolean {
   const [a, b] = [plain(one), plain(other)];
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;

@@ -1,6 +1,7 @@
 /**
- * The name of a signature that gives another one a `name` and `dependsOn`, which Celery does not have. Its `kwargs` are
- * these two and `element`, the other signature. `arpeggio/client` sends it. An operator would ignore options that it
- * does not know, and would run the member too early. For the same reason it stands around a composite with bounds.
+ * The task name of the wrapper signature with which `arpeggio/client` gives a step a `name` and `dependsOn`, which
+ * Celery does not have. Its `kwargs` are these two and `element`, the wrapped signature. It is a wrapper because an
+ * older operator would ignore unknown options and run the member too early. For the same reason, it wraps a composite
+ * with limits such as `maxFailures`.
  */
 export const stepTask = 'arpeggio.step';

@@ -1,3 +1,5 @@
+// Derives the name of a TaskQueue, which must be a valid Kubernetes object name, from the name of a Celery queue.
+
 const longestName = 253;
 
 /** Celery's own queue for tasks without a route, unless the app sets `task_default_queue`. */
@@ -6,8 +8,8 @@ export const usualDefaultQueue = 'celery';
 export const defaultTaskQueue = 'default';
 
 /**
- * The name of the TaskQueue for a queue of Celery's: its own name, with small letters and `-` for whatever the name of an
- * object cannot have. Undefined if nothing remains.
+ * The queue's name in lower case, with `-` for characters that an object name cannot have. The app's default queue
+ * becomes `default`. Undefined if the result is empty or too long.
  */
 export function taskQueueName(queue: string, defaultQueue: string = usualDefaultQueue): string | undefined {
   if (queue === defaultQueue) return defaultTaskQueue;

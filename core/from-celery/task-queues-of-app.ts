@@ -1,3 +1,4 @@
+// Generates the TaskQueue specs for the queues of an existing Celery app, with their routes and RabbitMQ arguments.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { taskQueueSpecSchema } from '#core/resources/task-queue.ts';
 import type { AppQueue } from './app-queues.ts';
@@ -10,13 +11,13 @@ export interface RoutedAppQueue extends Pick<AppQueue, 'name' | 'arguments'> {
   readonly routes: readonly string[];
 }
 
-/** A TaskQueue to be written. */
+/** A generated TaskQueue. */
 export interface TranslatedQueue {
   readonly name: string;
   readonly spec: Fields;
 }
 
-/** The TaskQueue for each queue of an app. `leftOut` hears a sentence for each value that no TaskQueue can have. */
+/** `leftOut` is called with a warning for each value that a TaskQueue cannot express. */
 export function taskQueuesOfApp(
   queues: readonly RoutedAppQueue[],
   { defaultQueue, leftOut }: { readonly defaultQueue: string; readonly leftOut: (sentence: string) => void },
@@ -38,7 +39,10 @@ export function taskQueuesOfApp(
   });
 }
 
-/** `high_priority` and `high-priority` are two queues. */
+/**
+ * Adds a number if the name is taken: `high_priority` and `high-priority` are different queues, but map to the same
+ * name.
+ */
 function freeName(wanted: string, taken: Set<string>): string {
   let name = wanted;
   for (let number = 2; taken.has(name); number += 1) name = `${wanted}-${number}`;

@@ -1,3 +1,5 @@
+// Lets a Celery client start a WorkflowTemplate by name, with `send_task('arpeggio.run', ['train'], {'parameters':
+// {…}})`.
 import { parseJson } from '#core/base/json-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
@@ -8,7 +10,7 @@ import { readRunArguments } from './run-arguments.ts';
 import { Untranslatable } from './untranslatable.ts';
 import type { Fields } from './wire-signature.ts';
 
-/** Reads `send_task('arpeggio.run', ['train'], {'parameters': {…}})` as the spec of a Workflow. The error is for the client. */
+/** Parses such a message into the spec of a Workflow. The error is a message for the client. */
 export function templateCallOf(name: string, message: TaskMessage, nowMs: number): Result<TemplateCall, string> {
   const { embed, eta, kwargsText } = message;
   if (embed.callbacks.length + embed.errbacks.length > 0)

@@ -1,3 +1,5 @@
+// The entry point for translating a serialized Celery canvas. It returns the elements that run, the Workflow spec that
+// displays them, and warnings. Used by the operator for sent canvases, and by `arpeggio from-celery` to print YAML.
 import { JsonPart } from '#core/base/json-part.ts';
 import { entries, objectOf } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
@@ -22,9 +24,9 @@ import { noteWhatYamlLoses } from './yaml-losses.ts';
 export const stampsAnnotation = 'arpeggio.dev/celery-stamps';
 
 export interface Translation extends Steps {
-  /** What is shown. */
+  /** The spec that displays the canvas. */
   readonly spec: WorkflowSpec;
-  /** One sentence for each kind of thing that was left out or could be read in several ways. */
+  /** Warnings: one for each kind of thing that was omitted or ambiguous. */
   readonly notes: readonly string[];
   /** The stamps of the canvas, by name. Absent if it has none. */
   readonly stamps?: JsonText;
@@ -33,13 +35,16 @@ export interface Translation extends Steps {
 export interface Surroundings extends StepSurroundings {
   /** Fields of the run: `deadline`, `maxParallel`… */
   readonly run?: Fields;
-  /** Only the spec is kept. So it has all arguments, however long they are, and the notes say what it cannot. */
+  /**
+   * Set if only the spec will be kept. It then has all arguments, however long, and the warnings say what it cannot
+   * express.
+   */
   readonly isForYaml?: boolean;
 }
 
 /**
- * Reads a serialised signature of Celery from valid JSON. The error is one sentence that names the place and the way out.
- * By default a TaskQueue is found by its name, the app declares nothing, and the broker is Redis. Throws RangeError for a
+ * Translates a signature given as valid JSON. The error is one sentence with the path of the problem and the fix. By
+ * default a TaskQueue is found by its name, the app declares nothing, and the broker is Redis. Throws RangeError for
  * text that is nested thousands of levels deep.
  */
 export function translateCanvas(
@@ -70,7 +75,7 @@ function shownAsYaml(written: Steps, run: Fields, notes: Notes): Shown {
   const steps = { ...written, root: folded(written.root, 'Sayable') };
   const show: ShowValue = (text, task) =>
     shownValue(text, (kind, clause) => notes.add(kind, `the arguments of ${task} hold ${clause}`));
-  // YAML runs what it shows, so it can hide nothing.
+  // YAML runs exactly what it shows, so nothing can be redacted.
   const shown = shownWith(steps, run, show, steps);
   if (shown.ok && stringifyJson(shown.value.spec).length > limits.specBytes)
     notes.add(
@@ -80,7 +85,7 @@ function shownAsYaml(written: Steps, run: Fields, notes: Notes): Shown {
   return shown;
 }
 
-/** The spec has all arguments that are not hidden if there is room for them, and otherwise none. */
+/** The spec has all arguments that are not hidden if they fit, and otherwise none. */
 function shownAsObject(written: Steps, run: Fields): Shown {
   const { show, isFull } = valuesThatFit();
   const whole = shownWith({ ...written, root: folded(written.root, 'Sayable') }, run, show);
@@ -88,7 +93,7 @@ function shownAsObject(written: Steps, run: Fields): Shown {
   return shownWith({ ...written, root: folded(written.root, 'All') }, run, undefined);
 }
 
-/** Of stamps with the same name, the last one counts. */
+/** Of stamps with the same name, the last one wins. */
 function stampsOf(root: Element): Pick<Translation, 'stamps'> {
   const stamps = new Map(tasksIn(root).flatMap(({ sent }) => [...(entries(sent?.headers?.['stamps'] ?? '') ?? [])]));
   return stamps.size === 0 ? {} : { stamps: objectOf(stamps) };

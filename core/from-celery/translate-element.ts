@@ -1,3 +1,5 @@
+// Recursively translates a Celery signature (task, chain, group, chord or map) into an element of a canvas. A composite
+// passes its arguments and options down to its members, as Celery's `apply_async` does.
 import { defined } from '#core/base/defined.ts';
 import { JsonPart } from '#core/base/json-part.ts';
 import type { Element } from '#core/canvas/element.ts';
@@ -24,8 +26,8 @@ const translators: ReadonlyMap<string, Translate> = new Map<string, Translate>([
 ]);
 
 /**
- * Translates one signature and everything within it. Throws `Untranslatable`. Depth is not counted here: Celery nests
- * each fan-out of a flat chain into the one before, and the chain is flat again afterwards.
+ * Translates one signature and everything within it. Throws `Untranslatable`. Depth is not limited here: Celery nests
+ * each fan-out of a flat chain into the previous one, and the translation flattens that chain again.
  */
 export function translateElement(value: JsonPart | undefined, place: Place): Element {
   const found = readSignature(value, place.path);
@@ -60,7 +62,7 @@ export function translateHandlers(
   return { link: handlersIn('link'), linkError: handlersIn('link_error') };
 }
 
-/** Options that say where a signature stands, and so hold for one task at most. */
+/** Options that identify a signature's result, and so apply to one task at most. */
 const ofResult = ['task_id', 'group_id', 'group_index'];
 const notPassed = [...ofResult, 'link', 'link_error', 'chord', 'chain', 'parent_id', 'reply_to'];
 
@@ -93,7 +95,7 @@ function translateChain(found: WireSignature, place: Place): Element {
   return { kind: 'Chain', members: steps.flatMap(stepsOf), ...bare };
 }
 
-/** A chain or chord within a chain is as good as its steps, unless it has handlers, a name or `dependsOn`. */
+/** Flattens a chain or chord within a chain into its steps, unless it has handlers, a name or `dependsOn`. */
 export function stepsOf(element: Element): readonly Element[] {
   if (element.link.length + element.linkError.length > 0 || isNamedOrWaits(element)) return [element];
   if (element.kind === 'Chain') return element.members;
@@ -114,7 +116,7 @@ function translateGroup(found: WireSignature, place: Place): Element {
   return { kind: 'Group', members, ...readBounds(found), ...bare };
 }
 
-/** An empty chain is no member, as in Celery: it would add a `None` to the results. */
+/** As in Celery, an empty chain is dropped: it would add a `None` to the results. */
 function translateMembers(
   value: JsonPart | undefined,
   groupId: JsonPart | undefined,
@@ -162,7 +164,10 @@ function headerOf(value: JsonPart | undefined): { readonly members: JsonPart | u
   return { members: kwargs.get('tasks'), options };
 }
 
-/** A Workflow's `map`. Without items of its own it takes the argument of the call, or else the result of the step before. */
+/**
+ * Translates `arpeggio.map`. Without its own items it iterates over the argument of the call, or else over the result
+ * of the previous step.
+ */
 function translateParallelMap(found: WireSignature, place: Place): Element {
   const { path, reading } = place;
   const { args, options } = passedOn(found, place);

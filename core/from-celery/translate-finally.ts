@@ -1,3 +1,5 @@
+// Translates the keyword argument `finally` of `arpeggio.run`: the tasks that run after a sent canvas has ended,
+// whatever its outcome.
 import type { JsonPart } from '#core/base/json-part.ts';
 import type { TaskElement } from '#core/canvas/element.ts';
 import { isNamedOrWaits, translateElement } from './translate-element.ts';
@@ -5,7 +7,7 @@ import { nothingGiven, type Reading } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { signaturesIn } from './wire-signature.ts';
 
-/** The keyword argument `finally` of `arpeggio.run`: signatures of single tasks. Throws `Untranslatable`. */
+/** Each signature must be a single task without handlers, a name or an id. Throws `Untranslatable`. */
 export function translateFinally(signatures: JsonPart | undefined, reading: Reading): readonly TaskElement[] {
   return signaturesIn(signatures).map((each, at) => {
     const path = `finally[${at}]`;

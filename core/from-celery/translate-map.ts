@@ -1,3 +1,5 @@
+// Translates Celery's `task.map(items)`, `task.starmap(items)` and `task.chunks(items, n)` into map elements of a
+// canvas.
 import { chunksOf } from '#core/base/chunks.ts';
 import { parseSpelled } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -7,17 +9,14 @@ import { bare, nothingGiven, translateCall, type Place } from './translate-task.
 import { Untranslatable } from './untranslatable.ts';
 import { noParts, readSignature, type WireSignature } from './wire-signature.ts';
 
-/**
- * `task.map(items)`, `task.starmap(items)` and `task.chunks(items, n)`. As in Celery, one worker runs all items of a map
- * in turn, and chunks give a list for each chunk.
- */
+/** As in Celery, one worker runs all items of a map sequentially, and `chunks` returns one list for each chunk. */
 export function translateMap(found: WireSignature, place: Place): Element {
   const { path, reading } = place;
   const items = found.kwargs.get('it')?.items();
   if (items === undefined) throw new Untranslatable(`${path}.it`, 'is no list');
   const texts = items.map(({ text }) => text);
   const { task } = readSignature(found.kwargs.get('task'), `${path}.task`);
-  // The options of the map itself say how its message is sent; those of the task do nothing in Celery.
+  // The options of the map itself say how its message is sent. Those of the task have no effect in Celery.
   const call = { task, args: [], kwargs: noParts, options: found.options, immutable: false };
   const each = translateCall(call, { ...nothingGiven, options: place.options, ofLast: place.ofLast, path, reading });
   const unpack = found.task !== 'celery.map';
@@ -40,7 +39,7 @@ function mapOf(each: TaskElement, items: readonly JsonText[], unpack: boolean): 
   };
 }
 
-/** The id of `chunks()` is that of a group. */
+/** The id of `chunks()` belongs to the group, not to its tasks. */
 function withoutId(task: TaskElement): TaskElement {
   if (task.sent?.id === undefined) return task;
   const { id: _, ...sent } = task.sent;

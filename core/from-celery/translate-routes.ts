@@ -1,3 +1,5 @@
+// Generates TaskQueues from the routing settings of a Celery app (`task_routes`, `task_queues`), for `arpeggio
+// from-celery`. It warns about routes that a TaskQueue cannot express.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { globsOverlap, isGlob, literalPrefixLength } from '#core/routing/glob.ts';
 import { queueNameIn, readAppQueues, type AppQueues } from './app-queues.ts';
@@ -13,7 +15,7 @@ export interface TranslatedRoutes {
   readonly notes: readonly string[];
 }
 
-/** A task's name or a glob, and the queue of Celery's. */
+/** A task name or a glob, and the Celery queue that it is routed to. */
 interface CeleryRoute {
   readonly pattern: string;
   readonly queue: string;
@@ -21,10 +23,7 @@ interface CeleryRoute {
 
 const askTheApp = 'kubectl arpeggio init asks the app itself';
 
-/**
- * TaskQueues for the settings of a Celery app: what `celery inspect conf --json` prints, the settings themselves, or
- * `task_routes` alone.
- */
+/** Accepts the output of `celery inspect conf --json`, the app's settings, or the bare `task_routes`. */
 export function translateRoutes(value: unknown): Result<TranslatedRoutes, string> {
   const notes = new Notes();
   const settings = settingsIn(value, notes);
@@ -67,7 +66,7 @@ function settingsIn(value: unknown, notes: Notes): Fields | undefined {
   return isRoutes ? { task_routes: value } : undefined;
 }
 
-/** Every worker answers `inspect conf` under its own name. */
+/** Each worker's reply to `inspect conf` is under its own name. Warns if their routes differ. */
 function firstAnswer(answers: readonly (readonly [string, Fields])[], notes: Notes): Fields {
   const [[worker, settings] = ['', {}], ...others] = answers.filter(([, answer]) => isSettings(answer));
   // Python prints a function with its address, which differs between workers.
@@ -103,7 +102,7 @@ function routeOf({ pattern, options }: RouteLine, app: AppQueues, notes: Notes):
   return [{ pattern, queue: found.value }];
 }
 
-/** Notes the routes that only Python can follow, and returns the queues that they name. */
+/** Warns about the routes that only Python can evaluate, and returns the queues that they name. */
 function queuesOfUnread({ functions, expressions }: CeleryRoutes, notes: Notes): readonly string[] {
   for (const router of functions)
     notes.add(
@@ -117,7 +116,7 @@ function queuesOfUnread({ functions, expressions }: CeleryRoutes, notes: Notes):
     .filter((name) => name !== hiddenValue);
 }
 
-/** Celery takes the first glob that fits, a TaskQueue the one with the longest plain beginning. */
+/** Celery takes the first glob that matches, but TaskQueues take the one with the longest literal prefix. */
 function noteOrder(routes: readonly CeleryRoute[], notes: Notes): void {
   const globs = routes.filter(({ pattern }) => isGlob(pattern));
   for (const [at, later] of globs.entries())

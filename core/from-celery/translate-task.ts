@@ -1,3 +1,5 @@
+// Translates a single task signature into a canvas element, merging in the arguments and options that it inherits from
+// enclosing composites. Also declares the context types that the entire translation passes around.
 import type { JsonPart } from '#core/base/json-part.ts';
 import type { TaskElement } from '#core/canvas/element.ts';
 import { callFieldsOf, type OptionReading } from './call-fields.ts';
@@ -11,18 +13,18 @@ export interface Reading extends OptionReading {
   readonly asCelery: boolean;
 }
 
-/** What the signatures around an element pass on to it, as Celery does when it applies them. */
+/** What an element inherits from the signatures around it, as when Celery applies them. */
 export interface Given {
   readonly args: readonly JsonPart[];
   readonly kwargs: Parts;
   readonly options: Parts;
-  /** Options for the one task whose result is that of the element, unless it has its own: its id, and its group. */
+  /** Options for the one task whose result is that of the element, unless it sets its own: its id and its group. */
   readonly ofLast: Parts;
 }
 
-/** Where an element is, and what it gets. */
+/** The position of an element, and what it inherits. */
 export interface Place extends Given {
-  /** How the author finds it: `canvas.tasks[1].header[0]`. */
+  /** The path for error messages: `canvas.tasks[1].header[0]`. */
   readonly path: string;
   readonly reading: Reading;
 }
@@ -32,7 +34,7 @@ export const nothingGiven: Given = { args: [], kwargs: noParts, options: noParts
 /** The fields of an element without handlers. */
 export const bare = { onFailure: 'Fail', link: [], linkError: [] } as const;
 
-/** A single task without its handlers. Throws `Untranslatable`. */
+/** Translates a task without its handlers. Throws `Untranslatable`. */
 export function translateCall(found: WireSignature, place: Place): TaskElement {
   const { path, reading } = place;
   const { task, immutable } = found;

@@ -1,4 +1,5 @@
-// Translates a lock of celery-once or celery-singleton into the entry of `unique` that `init` suggests.
+// Translates a task's celery-once or celery-singleton lock into the equivalent deduplication rule (`unique` of a
+// TaskQueue), which `kubectl arpeggio init` suggests.
 import { uniqueSchema } from '#core/resources/key-fields.ts';
 
 /** How a task is locked against equal calls. `python/arpeggio_launcher/app_locks.py` finds it. */
@@ -6,7 +7,7 @@ export interface TaskLock {
   readonly library: 'celery-once' | 'celery-singleton';
   /** The parameters that make two calls equal. Null: all of them. */
   readonly keys: readonly string[] | null;
-  /** The task's class makes the key by a method of its own. */
+  /** The task's class overrides the method that computes the key. */
   readonly hasOwnKey: boolean;
   /** `unlock_before_run`: a call during a run is not lost. */
   readonly endsBeforeRun: boolean;
@@ -25,7 +26,7 @@ export interface UniqueEntry {
   readonly includeScheduled: true;
 }
 
-/** `remarks` are sentences for the person who decides: how the entry differs from the lock, or why none fits. */
+/** `remarks` tell the user how the entry differs from the lock, or why there is no equivalent. */
 export interface UniqueOfLock {
   readonly entry?: UniqueEntry;
   readonly remarks: readonly string[];
@@ -33,7 +34,7 @@ export interface UniqueOfLock {
 
 type Key = { readonly key?: string; readonly remark?: string } | { readonly obstacle: string };
 
-/** The entry of `unique` that does the work of a lock. */
+/** Builds the entry of `unique` that replaces a lock. */
 export function uniqueOfLock(task: string, lock: TaskLock): UniqueOfLock {
   const refused = (obstacle: string): UniqueOfLock => ({ remarks: [`${task} needs its lock, because ${obstacle}`] });
   if (lock.isBlocking === true)

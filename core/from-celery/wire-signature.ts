@@ -1,3 +1,5 @@
+// Reads one level of a serialized Celery signature, leaving its arguments and options as unparsed JSON. The translation
+// of sent canvases builds on these helpers.
 import { cutText } from '#core/base/cut-text.ts';
 import type { JsonPart } from '#core/base/json-part.ts';
 import { isRawNumber } from '#core/base/json-text.ts';
@@ -5,7 +7,7 @@ import { Untranslatable } from './untranslatable.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** The fields of an object, each as it was written. */
+/** The fields of a JSON object, each unparsed. */
 export type Parts = ReadonlyMap<string, JsonPart>;
 
 /** A serialised signature of any kind. */
@@ -13,14 +15,14 @@ export interface WireSignature {
   readonly task: string;
   readonly args: readonly JsonPart[];
   readonly kwargs: Parts;
-  /** The arguments of `apply_async`, and what `set()`, `link()` and `stamp()` put beside them. */
+  /** The arguments of `apply_async`, and what `set()`, `link()` and `stamp()` add to them. */
   readonly options: Parts;
   readonly immutable: boolean;
 }
 
 export const noParts: Parts = new Map();
 
-/** Reads one signature. `place` is how the author finds it: `canvas.tasks[1]`. Throws `Untranslatable`. */
+/** Reads one signature. `path` locates it in error messages: `canvas.tasks[1]`. Throws `Untranslatable`. */
 export function readSignature(value: JsonPart | undefined, place: string): WireSignature {
   const fields = value?.fields() ?? noParts;
   const task = fields.get('task')?.string;
@@ -40,7 +42,7 @@ export function signaturesIn(value: JsonPart | undefined): readonly JsonPart[] {
   return isGiven(value) ? (value.items() ?? [value]) : [];
 }
 
-/** An option that is null counts as none, in Celery too. */
+/** An option that is null counts as absent, as in Celery. */
 export function isGiven(value: JsonPart | undefined): value is JsonPart {
   return value !== undefined && !value.isNull;
 }
@@ -49,7 +51,7 @@ export function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !isRawNumber(value);
 }
 
-/** A text of the author's, short enough for a sentence. */
+/** Truncates user-provided text for use in a message. */
 export function named(text: string): string {
   return cutText(text, 100);
 }

@@ -1,3 +1,5 @@
+// Warns about what is lost when `arpeggio from-celery` writes a canvas as YAML: task ids, custom headers, priorities
+// above 9, and the order of dictionary keys.
 import { JsonPart } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';
@@ -7,7 +9,6 @@ import { named } from './wire-signature.ts';
 
 const wayOut = 'send the canvas to arpeggio.run if that matters';
 
-/** Notes what a canvas says about its messages and a spec cannot. */
 export function noteWhatYamlLoses(root: Element, notes: Notes): void {
   for (const element of tasksIn(root))
     for (const [kind, loss] of lossesOf(element)) notes.add(kind, `${named(element.task)} has ${loss}; ${wayOut}`);

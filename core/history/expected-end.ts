@@ -1,3 +1,5 @@
+// Estimates when a run will end, from the timings of earlier successful runs with the same shape (see `run-shape.ts`).
+// Progress is compared at milestones: a fixed sample of steps that all runs of a shape have.
 import type { RunView } from '../workflow/evaluate/run-view.ts';
 import { isOver } from '../workflow/evaluate/element-state.ts';
 import type { TaskTimes } from '../workflow/status/task-times.ts';
@@ -5,21 +7,21 @@ import { milestonesOf } from './run-shape.ts';
 import { hitsByStep, mostTimedSteps, secondsOf } from './step-durations.ts';
 import type { RunStepTimes } from './step-times.ts';
 
-/** How long an earlier run of the same shape took. It is stored as JSON, and other versions read it. */
+/** The timings of an earlier run of the same shape. Stored as JSON, which other operator versions also read. */
 export interface PastTimes {
   readonly seconds: number;
-  /** When its milestones ended, in seconds since it began, by the number of the step. */
+  /** When each milestone ended, in seconds since the start of the run, by step index. */
   readonly ends: Readonly<Record<string, number>>;
-  /** The steps that had hits of the cache; of very many, the last ones. Absent if there are none. */
+  /** The steps that had cache hits, or the last ones if there are very many. Absent if there are none. */
   readonly hits?: readonly number[];
-  /** Only in a namespace that has a pool with `startAhead`. */
+  /** Timings per step. Recorded only in a namespace that has a pool with `startAhead`. */
   readonly steps?: RunStepTimes;
 }
 
-/** No run takes longer. A greater number would be no time at which a run can end. */
+/** Sanity limit for a stored duration. A greater value would not give a valid end time. */
 const mostSeconds = 1e9;
 
-/** Reads such times. Undefined for anything else that somebody may have written into the Redis. */
+/** Parses stored timings. Returns undefined for malformed data, because others can write to the same Redis. */
 export function parsePastTimes(text: string): PastTimes | undefined {
   try {
     const { seconds, ends, hits, steps } = JSON.parse(text) as Partial<PastTimes>;
@@ -31,18 +33,18 @@ export function parsePastTimes(text: string): PastTimes | undefined {
   }
 }
 
-/** Of those runs that have them. */
+/** Returns the timings per step of those past runs that recorded them. */
 export function stepTimesIn(past: readonly PastTimes[]): readonly RunStepTimes[] {
   return past.map(({ steps }) => steps).filter((steps) => steps !== undefined);
 }
 
-/** How far a run is: the milestone that ended last, and when. */
+/** The progress of a run: the milestone that ended last, and when. */
 export interface Reached {
   readonly step: number;
   readonly seconds: number;
 }
 
-/** The times of a run that has succeeded, for later runs. */
+/** Extracts the timings of a successful run, to be stored for later estimates. */
 export function pastTimesOf(view: RunView, times: TaskTimes): PastTimes {
   const { plan, evaluation } = view;
   const ended = milestonesOf(plan).filter((step) => isOver(evaluation.states[step] ?? 'Waiting'));
@@ -54,12 +56,17 @@ export function pastTimesOf(view: RunView, times: TaskTimes): PastTimes {
   };
 }
 
-/** The earlier runs that tell how long the rest of a run takes: the cache answered none of the steps that are left. */
+/**
+ * Selects the past runs that can predict the remaining time: those with no cache hit in a step that is still to come.
+ */
 export function comparableTo({ evaluation }: RunView, past: readonly PastTimes[]): readonly PastTimes[] {
   return past.filter(({ hits = [] }) => hits.every((step) => isOver(evaluation.states[step] ?? 'Waiting')));
 }
 
-/** `ends`: the milestones that had ended before, and when. New ones are added: of a wide map it takes long to find out. */
+/**
+ * Returns the milestone that ended last. `ends` memoizes the end times of milestones and is updated in place, because
+ * they are expensive to compute for a wide map.
+ */
 export function reachedBy(view: RunView, times: TaskTimes, ends = new Map<number, number>()): Reached | undefined {
   let last: Reached | undefined;
   for (const step of milestonesOf(view.plan)) {
@@ -72,8 +79,8 @@ export function reachedBy(view: RunView, times: TaskTimes, ends = new Map<number
 }
 
 /**
- * When a run will probably end, in seconds since it began: as long after its last milestone as earlier runs took from
- * there. Runs that had ended by now tell nothing any more. Undefined if none is left, because then nobody knows.
+ * Estimates when a run will end, in seconds since its start: the time of its last milestone plus the median time that
+ * past runs needed from there. Past runs that would have ended by now are ignored. Returns undefined if none remains.
  */
 export function expectedSeconds(
   past: readonly PastTimes[],

@@ -1,3 +1,5 @@
+// Builds, encodes and parses the history record of an ended run: a summary for lists, and details for the view of a
+// single run. The operator stores both in Redis, and the data API serves them as a PastWorkflow.
 import { cutText } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
 import { fieldsOf, jsonIn, type Fields } from '../base/json-fields.ts';
@@ -15,37 +17,37 @@ import type { TaskTimes } from '../workflow/status/task-times.ts';
 import { stepDurations } from './step-durations.ts';
 
 /**
- * What lists show of an ended run. It is stored as JSON, and other versions read it: add fields, but never change their
- * meaning.
+ * The part of the record that lists show. Stored as JSON, which other versions also read: add fields, but never change
+ * their meaning.
  */
 export interface PastSummary extends Omit<PastWorkflowFields, 'failures' | 'steps' | 'spec'> {
   readonly uid: string;
-  /** Its `run48`, if that is not the start of its UID. */
+  /** The run id (`run48`), if it differs from the start of the UID. */
   readonly run?: string;
   /** The labels of the Workflow. */
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** What only a single ended run shows. Stored like the summary. */
+/** The part of the record that only the view of a single run shows. Stored like the summary. */
 export interface PastDetails {
   readonly failures: readonly PastFailure[];
   readonly steps: readonly PastStep[];
   readonly spec?: unknown;
 }
 
-/** Names of tasks and queues, labels, failures, and characters of the message and of the spec that are kept. */
+/** Size limits of a record. `names` applies to the names of tasks and to those of queues. */
 const most = { names: 50, labels: 20, failures: 20, messageCharacters: 512, specCharacters: 32 * 1024 } as const;
 
-/** With more steps, a spec is too long to be kept. It is not even written out. */
+/** The spec of a run with more steps is too long to store, so it is not even serialized. */
 const mostStepsOfSpec = 2_000;
 
 export interface EndedRun {
   readonly workflow: Workflow;
-  /** The last status, with which the run ends. */
+  /** The final status of the run. */
   readonly status: WorkflowStatus;
   readonly view: RunView;
   readonly times: TaskTimes;
-  /** The TaskQueue of a slot's task; undefined if there is none. */
+  /** Returns the TaskQueue of the task in a state slot, or undefined if there is none. */
   readonly queueOf: (slot: number) => string | undefined;
 }
 
@@ -78,7 +80,10 @@ export function pastDetails({ workflow: { spec }, status, view, times }: EndedRu
   };
 }
 
-/** The tasks of a run and the queues to which they went. Of tasks that go the same way, the first one is looked up. */
+/**
+ * Collects the task names of a run and the queues that they were sent to. Among tasks that are routed alike, only the
+ * first is looked up.
+ */
 function placesOf({ plan, state }: RunView, queueOf: EndedRun['queueOf']): Pick<PastSummary, 'tasks' | 'queues'> {
   const [tasks, queues] = [new Set<string>(), new Set<string>()];
   const firsts = alikeOf(plan);
@@ -92,7 +97,7 @@ function placesOf({ plan, state }: RunView, queueOf: EndedRun['queueOf']): Pick<
   return { tasks: [...tasks].slice(0, most.names), queues: [...queues].slice(0, most.names) };
 }
 
-/** Reads what `stringifyJson` made of a summary or of details. Undefined for what this version cannot read. */
+/** Parses a stored summary. Returns undefined if this version cannot read it. */
 export function parseSummary(text: string): PastSummary | undefined {
   const summary = fieldsOf(jsonIn(text, parseJson));
   const { uid, workflow } = summary;
@@ -112,8 +117,8 @@ export function parseDetails(text: string): PastDetails {
 }
 
 /**
- * The fields of `empty` as they were read, or as they are there if that is something else. A list of all namespaces must
- * not fail because somebody has written into the Redis of one.
+ * Returns the fields of `empty`, each with the stored value if that has the right type, and with the default otherwise.
+ * A list across all namespaces must not fail because the Redis of one namespace contains malformed data.
  */
 function soundFields<Empty extends Fields>(read: Fields, empty: Empty): Empty {
   const isSound = ([key, like]: readonly [string, unknown]): boolean =>

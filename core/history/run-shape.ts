@@ -1,15 +1,17 @@
+// Computes the shape of a run: a fingerprint of its steps, under which the history stores timings so that similar runs
+// can be compared. Also picks the milestones, the steps by which the progress of such runs is measured.
 import type { MapStep, Plan, PlanStep } from '../canvas/plan.ts';
 import { timedSteps } from './step-durations.ts';
 
-/** Larger runs have no shape, because it would take too long to find. */
+/** Larger runs have no shape, because computing it would take too long. */
 const mostSteps = 10_000;
 
-/** How many steps of a shape tell how far a run is. */
+/** Maximum number of steps that are used to measure progress. */
 const mostMilestones = 24;
 
 /**
- * A text that runs with the same steps have in common: the same tree of the same tasks on the same queues, whatever their
- * arguments and names. Lists of a map count by their length, roughly. Undefined for very large runs.
+ * Returns a string that is equal for runs with the same tree of the same tasks on the same queues, whatever their
+ * arguments and names. The list of a map contributes its approximate length. Returns undefined for very large runs.
  */
 export function shapeOf({ steps }: Plan): string | undefined {
   return steps.length > mostSteps ? undefined : steps.map(shapeOfStep).join('\n');
@@ -24,13 +26,13 @@ function shapeOfStep(step: PlanStep): string {
   return `${place} ${size}${step.maxParallel === undefined ? '' : ` by ${step.maxParallel}`}`;
 }
 
-/** Undefined if an earlier step returns the items. */
+/** Returns the number of items of a map, or undefined if an earlier step returns the items. */
 export function itemsOf({ over }: MapStep): number | undefined {
   if (over.from === 'Input') return undefined;
   return over.from === 'List' ? over.items.length : Math.max(0, (over.stop - over.start) / over.step);
 }
 
-/** The steps whose ends tell how far a run is. All runs of a shape have the same ones. */
+/** Returns the steps whose end times measure the progress of a run. All runs of a shape have the same ones. */
 export function milestonesOf({ steps }: Plan): readonly number[] {
   const timed = timedSteps(steps);
   const every = Math.max(1, timed.length / mostMilestones);

@@ -1,3 +1,4 @@
+// Computes how long each step of an ended run took, and how many cache hits it had, for the run's history record.
 import { defined } from '../base/defined.ts';
 import { usesCache } from '../cache/uses-cache.ts';
 import { outermostOf } from '../canvas/needs.ts';
@@ -9,14 +10,14 @@ import { forEachTaskSlot } from '../workflow/state/layout.ts';
 import { isCachedAt, tickMs } from '../workflow/state/slots.ts';
 import type { TaskTimes } from '../workflow/status/task-times.ts';
 
-/** The most steps of which a duration is kept. */
+/** Maximum number of steps whose duration is stored. */
 export const mostTimedSteps = 100;
 
-/** How long the steps of a run took: tasks outside of maps, and whole maps. Of very many, those that took longest. */
+/** Returns the durations of tasks outside maps, and of maps as a whole. If there are too many, the longest are kept. */
 export function stepDurations(view: RunView, times: TaskTimes): readonly PastStep[] {
   const { plan, state, evaluation } = view;
   const hits = hitsByStep(view);
-  // The time 0 is that of a step that never ran, and of one that succeeded in the first tick of its run.
+  // An end time of 0 means that the step never ran, or that it succeeded in the first tick of its run.
   const hasRun = (index: number): boolean => evaluation.states[index] === 'Succeeded' || times.endOf(index, 0) > 0;
   const rows = timedSteps(plan.steps)
     .filter(({ index }) => isOver(evaluation.states[index] ?? 'Waiting') && hasRun(index))
@@ -37,7 +38,7 @@ export function stepDurations(view: RunView, times: TaskTimes): readonly PastSte
   return longest.sort((one, other) => one.step - other.step).map(({ row }) => row);
 }
 
-/** How many tasks took their result from the cache, by the step that has their duration. */
+/** Counts the tasks that got their result from the cache, by step. A task in a map counts towards the outermost map. */
 export function hitsByStep({ plan, state }: RunView): ReadonlyMap<number, number> {
   const hits = new Map<number, number>();
   if (!usesCache(plan)) return hits;
@@ -49,7 +50,7 @@ export function hitsByStep({ plan, state }: RunView): ReadonlyMap<number, number
   return hits;
 }
 
-/** The steps that have a duration of their own. */
+/** Returns the steps for which a duration is recorded: tasks and maps that are neither handlers nor inside a map. */
 export function timedSteps(steps: readonly PlanStep[]): readonly PlanStep[] {
   return steps.filter(({ kind, role, map }) => role === 'Member' && map === -1 && (kind === 'Task' || kind === 'Map'));
 }

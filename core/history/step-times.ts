@@ -1,3 +1,5 @@
+// Records when the steps of a successful run became due and how long they took. The forecast reads these timings from
+// earlier runs, so that pools with `startAhead` can start pods before the work arrives.
 import { outermostOf } from '../canvas/needs.ts';
 import type { Plan, PlanStep } from '../canvas/plan.ts';
 import type { RunView } from '../workflow/evaluate/run-view.ts';
@@ -6,23 +8,26 @@ import { isCachedAt, tickMs } from '../workflow/state/slots.ts';
 import type { TaskTimes } from '../workflow/status/task-times.ts';
 import { mostTimedSteps, secondsOf, timedSteps } from './step-durations.ts';
 
-/** What a run tells later ones about a step. It is stored as JSON, and other versions read it. */
+/** The timings of one step. Stored as JSON, which other operator versions also read. */
 export interface StepTimes {
-  /** Outside of maps: the seconds from when it was due until it ended. */
+  /** Outside maps: the seconds from when the step was due until it ended. */
   readonly took?: number;
-  /** Within a map: the seconds from the begin of the outermost map until its first task was due. */
+  /** Within a map: the seconds from the start of the outermost map until the step's first task was due. */
   readonly after?: number;
-  /** Within a map: how many of its tasks were due at about that moment. */
+  /** Within a map: how many of the step's tasks were due at about that moment. */
   readonly tasks?: number;
 }
 
-/** By the number that `timedAs` gives to the step. */
+/** The timings of all steps of a run, by the key from `timingKeysOf`. */
 export type RunStepTimes = Readonly<Record<string, StepTimes | undefined>>;
 
 const atOnceTicks = 5_000 / tickMs;
 const known = new WeakMap<Plan, readonly number[]>();
 
-/** For each step, the step under which its times are kept. In a large plan, like members of a group share the longest time. */
+/**
+ * Returns for each step the index under which its timings are stored. In a large plan, similar members of a group share
+ * one entry, which has the longest time.
+ */
 export function timedAs(plan: Plan): readonly number[] {
   const found = known.get(plan) ?? firstAlike(plan.steps);
   known.set(plan, found);
@@ -39,7 +44,7 @@ function firstAlike(steps: readonly PlanStep[]): readonly number[] {
   });
 }
 
-/** The times of the steps of a run that has succeeded. */
+/** Computes the timings of the steps of a successful run. */
 export function stepTimesOf(view: RunView, times: TaskTimes): RunStepTimes {
   const { plan } = view;
   const found = new Map<number, StepTimes>();
@@ -59,13 +64,13 @@ export function stepTimesOf(view: RunView, times: TaskTimes): RunStepTimes {
   return Object.fromEntries([...found].slice(0, 2 * mostTimedSteps));
 }
 
-/** A hit of the cache says nothing about how long its task takes. */
+/** Whether the task really ran. A cache hit does not count, because it says nothing about how long the task takes. */
 function hasRun({ evaluation, state }: RunView, slot: number): boolean {
   if (isCachedAt(state.slots, slot)) return false;
   return evaluation.states[slot] === 'Succeeded' || evaluation.states[slot] === 'Continued';
 }
 
-/** The outermost maps that had hits, and in which no task ran. */
+/** Returns the outermost maps that had cache hits, and in which no task ran. */
 function mapsOfHits(view: RunView): ReadonlySet<number> {
   const { plan, state } = view;
   const [withHits, withWork] = [new Set<number>(), new Set<number>()];
@@ -88,10 +93,10 @@ function duesInMaps(view: RunView, times: TaskTimes): ReadonlyMap<PlanStep, read
   return dues;
 }
 
-/** No step takes longer. Anything else that somebody may have written into the Redis is left out. */
+/** Sanity limit for stored timings. Invalid values are ignored, because others can write to the same Redis. */
 const mostSeconds = 1e9;
 
-/** One of the times of a step in earlier runs, the smallest first. */
+/** Returns one timing field of a step across earlier runs, in ascending order. */
 export function pastValues(past: readonly RunStepTimes[], key: number, field: keyof StepTimes): readonly number[] {
   const values = past.map((run) => run[key]?.[field]);
   const sound = values.filter((value): value is number => typeof value === 'number' && value >= 0);

@@ -1,30 +1,38 @@
+// Finds past runs that are comparable to a given run, and computes how long each step typically took in them, so that
+// users can see whether a step is slower than usual.
 import type { PastStep, PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
 import { mostTimedSteps } from './step-durations.ts';
 
 export type TimedRun = Pick<PastWorkflowFields, 'state' | 'total' | 'tasks' | 'queues' | 'steps'>;
 
-/** How long a step took in some runs, in seconds. `usual` is the median. */
+/** How long a step took across several runs, in seconds. `usual` is the median. */
 export interface UsualTime {
   readonly usual: number;
   readonly shortest: number;
   readonly longest: number;
 }
 
-/** Whether `other` may have the same steps as `run`, by what a list shows of it. */
+/** Whether `other` may have the same steps as `run`, judging only by its summary. */
 export function mayBeAlike(run: TimedRun, other: TimedRun): boolean {
   if (run.tasks.join() !== other.tasks.join() || run.queues.some((name) => !other.queues.includes(name))) return false;
-  // The number of tasks says nothing if a map decides it, and a run that broke off may not have reached its map.
+  // The task count cannot be compared if a map determines it, and a run that ended early may not have reached its map.
   const isFixed = run.state === 'Succeeded' && (run.steps ?? []).every(({ members }) => members === undefined);
   return !isFixed || run.total === other.total;
 }
 
-/** Whether `other` has all the steps of `run`. Of very many steps, each run keeps other ones, so some are enough. */
+/**
+ * Whether `other` has all the steps of `run`. Very large runs each store a different subset of their steps, so an
+ * overlap is enough for them.
+ */
 export function hasStepsOf({ steps = [] }: TimedRun, other: TimedRun): boolean {
   const shared = steps.filter((step) => twinIn(other, step) !== undefined).length;
   return shared === steps.length || (shared > 0 && other.steps?.length === mostTimedSteps);
 }
 
-/** Undefined if none of the runs has the step. A step with hits of the cache does not tell how long its tasks take. */
+/**
+ * Returns the typical duration of a step, or undefined if none of the runs has it. Steps with cache hits are ignored,
+ * because they do not show how long the tasks take.
+ */
 export function usualTimeOf(step: PastStep, runs: readonly TimedRun[]): UsualTime | undefined {
   const twins = runs.flatMap((run) => twinIn(run, step) ?? []).filter(({ cached }) => cached === undefined);
   const times = twins.map(({ seconds }) => seconds).sort((one, other) => one - other);
@@ -32,7 +40,9 @@ export function usualTimeOf(step: PastStep, runs: readonly TimedRun[]): UsualTim
   return usual === undefined ? undefined : { usual, shortest: Math.min(...times), longest: Math.max(...times) };
 }
 
-/** The same task in the same place. A map has at least half and at most twice as many members. */
+/**
+ * Finds the step with the same task at the same path. A map matches if it has between half and twice as many members.
+ */
 function twinIn({ steps = [] }: TimedRun, { path, task, members = 0 }: PastStep): PastStep | undefined {
   const twin = steps.find((step) => step.path === path && step.task === task);
   const size = twin?.members ?? 0;

@@ -1,12 +1,16 @@
+// Computes the ranges of task ids that cover all attempts of a step, or all tasks of a run, to look up their stored
+// logs. Encoded ids sort by run, round, step, member and attempt.
 import { decodeTaskId, encodeTaskId, maxAttempt } from '../base/task-id.ts';
 
-/** The ids from one to another, in the order of texts. */
+/** An inclusive range of ids, in lexicographic order. */
 export type IdRange = readonly [first: string, last: string];
 
-/** A run that is retried by hand begins a round. Logs of so many are looked for. */
+/** Maximum number of recent rounds whose logs are searched. Each manual retry of a run starts a round. */
 const mostRounds = 10;
 
-/** All attempts of the step, or of the member of a map, that has this id. Any other task keeps one id. */
+/**
+ * The ranges for all attempts of the step, or map member, with this id. Any other task keeps one id for all attempts.
+ */
 export function rangesOfStep(id: string): readonly IdRange[] {
   const fields = decodeTaskId(id);
   if (fields === undefined) return [[id, id]];
@@ -16,7 +20,7 @@ export function rangesOfStep(id: string): readonly IdRange[] {
   });
 }
 
-/** All ids that the operator made for a run. */
+/** The range of all ids that the operator generated for a run. */
 export function rangeOfRun(run48: string): IdRange {
   const start = `${run48.slice(0, 8)}-${run48.slice(8)}-8`;
   return [start, `${start}g`];

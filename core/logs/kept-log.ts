@@ -1,6 +1,11 @@
+// The record in which a worker stores the tail of one attempt's log in Redis, so that it outlives the pod, and the
+// limits on such records.
 import { jsonIn } from '../base/json-fields.ts';
 
-/** `Unfinished`: the attempt still ran when this was saved, and nothing has replaced it since. */
+/**
+ * How the attempt ended. `Unfinished`: it was still running when the record was saved, and no later record has replaced
+ * it.
+ */
 export const logStates = ['Failed', 'Retried', 'Lost', 'Revoked', 'Requeued', 'Succeeded', 'Unfinished'] as const;
 
 export type LogState = (typeof logStates)[number];
@@ -11,8 +16,8 @@ export const logKeepings = ['Failures', 'All', 'None'] as const;
 export type LogKeeping = (typeof logKeepings)[number];
 
 /**
- * The end of what one attempt wrote to the log of its pod. Both runtimes store this as JSON
- * (`python/arpeggio_launcher/kept_logs/` is the other one). A later one with the same id and start replaces it.
+ * The tail of what one attempt wrote to the log of its pod. Both runtimes store this as JSON (for Python, see
+ * `python/arpeggio_launcher/kept_logs/`). A later record with the same id and start time replaces it.
  */
 export interface KeptLog {
   readonly id: string;
@@ -23,25 +28,28 @@ export interface KeptLog {
   readonly pod: string;
   readonly pool: string;
   readonly state: LogState;
-  /** Whether the attempt wrote more before `text`. */
+  /** Whether earlier output was dropped from `text`. */
   readonly isCut: boolean;
   readonly text: string;
 }
 
 export const logLimits = {
   attemptBytes: 16 * 1024,
-  /** In one Redis, with the index. */
+  /** Total size of a namespace's logs in one Redis, including the index. */
   namespaceBytes: 16 * 1024 * 1024,
   ageMs: 7 * 86_400_000,
-  /** The log of an attempt that runs is saved so often, if it has grown. */
+  /** Interval at which the log of a running attempt is saved, if it has grown. */
   saveRunningMs: 2_000,
   sendMs: 250,
-  /** So many logs wait in a worker while Redis is away. The oldest are dropped, those of failures last. */
+  /**
+   * Maximum number of logs that a worker buffers while Redis is unavailable. The oldest are dropped, those of failures
+   * last.
+   */
   waiting: 500,
   inWrite: 50,
 } as const;
 
-/** Undefined for anything else: whoever owns the Redis may have written it. */
+/** Returns undefined for invalid text, which anybody with access to the Redis may have written. */
 export function decodeKeptLog(text: string | null): KeptLog | undefined {
   const log = (jsonIn(text) ?? {}) as Readonly<Record<keyof KeptLog, unknown>>;
   const hasTexts = [log.id, log.task, log.pod, log.pool, log.text].every((each) => typeof each === 'string');

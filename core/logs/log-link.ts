@@ -1,15 +1,17 @@
+// Builds the link from a task attempt to the team's own log system, such as Loki, from a URL template in an annotation
+// of the WorkerPool.
 import { timeOf } from '../attempts/show/task-object.ts';
 import { msOf } from '../base/iso-date.ts';
 import { logLimits } from './kept-log.ts';
 
-/** An annotation of a WorkerPool with the address of the team's own log store, as a template. */
+/** The annotation that holds the template. */
 export const logUrlAnnotation = 'arpeggio.dev/log-url';
 
 export interface LoggingPool {
   readonly metadata: { readonly name: string; readonly annotations?: Readonly<Record<string, string>> | undefined };
 }
 
-/** What is known of the attempt whose log is wanted. */
+/** What is known about the attempt. */
 export interface LogPlace {
   readonly namespace: string;
   readonly workflow?: string | undefined;
@@ -26,19 +28,22 @@ export function poolAt<Pool extends LoggingPool>(pools: readonly Pool[], { pool,
   return pools.find(({ metadata }) => metadata.name === name);
 }
 
-/** Where the pool of an attempt is not known, a template counts on which all pools agree. */
+/** If the pool of an attempt is unknown, a template is used only if all pools have the same one. */
 export function logTemplateAt(pools: readonly LoggingPool[], place: LogPlace): string | undefined {
   const own = poolAt(pools, place);
   const templates = new Set((own ? [own] : pools).map(({ metadata }) => metadata.annotations?.[logUrlAnnotation]));
   return templates.size === 1 ? [...templates][0] : undefined;
 }
 
-/** Fills `https://logs.example/?pod={pod}&task={taskId}&from={from}&to={to}`. Other braces stay, as in a query of Loki. */
+/**
+ * Fills in a template such as `https://logs.example/?pod={pod}&task={taskId}&from={from}&to={to}`. Other braces are
+ * left alone, such as those of a Loki query.
+ */
 export function logLink(template: string, place: LogPlace, nowMs: number): string {
   const { namespace, workflow, pool, pod, taskId } = place;
   const from = place.from ?? timeOf(nowMs - logLimits.ageMs);
   const to = place.to ?? timeOf(nowMs);
-  // Times of a status are cut to seconds, and the line about a failure comes after the end.
+  // Widen the range: times in a status are truncated to seconds, and the line about a failure is logged after the end.
   const [fromMs, toMs] = [String(msOf(from) - 1_000), String(msOf(to) + 5_000)];
   const values: Readonly<Record<string, string | undefined>> = {
     ...{ namespace, workflow, pool, pod, taskId, from, to, fromMs, toMs },

@@ -1,7 +1,11 @@
+// The headings and explanations that the kubectl plugin and the dashboard show with the stored log of an attempt.
 import type { TaskLogFields } from '../resources/queue-contents/task-log.ts';
 import type { LogState } from './kept-log.ts';
 
-/** An attempt whose process died is Lost or Failed, depending on who saw it, so the words name neither. */
+/**
+ * How each state is described. An attempt whose process died is Lost or Failed, depending on who observed it, so the
+ * text for Lost uses neither word.
+ */
 const endings: Readonly<Record<LogState, string>> = {
   Failed: 'failed',
   Retried: 'was retried',
@@ -12,7 +16,7 @@ const endings: Readonly<Record<LogState, string>> = {
   Unfinished: 'had not ended when this was saved, so later lines may be missing',
 };
 
-/** What stands above a kept log, in the plugin and in the dashboard. */
+/** The heading above a stored log. */
 export function keptLogHeading({ pod, state, startTime, truncated }: TaskLogFields): string {
   const [what, began] = [truncated ? 'The end of the log' : 'The log', startTime.replace(/\.\d+Z$/, 'Z')];
   return `${what} of the attempt that began at ${began} in ${pod} and ${endings[state]}`;
@@ -22,13 +26,19 @@ export function keptLogHeading({ pod, state, startTime, truncated }: TaskLogFiel
 export const whyNoKeptLog =
   'Pools keep the logs of attempts that did not succeed, for up to 7 days; keepLogs of a WorkerPool changes that';
 
-/** What is said of an attempt without a log, below the logs of so many other attempts. It has no capital and no full stop. */
+/**
+ * The text for an attempt without a log, shown below the logs of `otherLogs` other attempts. It has no initial capital
+ * and no full stop.
+ */
 export function lackOfLog(others: number): string {
   if (others === 0) return `no log of this attempt is kept. ${whyNoKeptLog}`;
   return others === 1 ? 'the log above is that of another attempt' : 'the logs above are those of its other attempts';
 }
 
-/** Whether a kept log is shown. The last lines of a killed process may never have reached the log of its pod. */
+/**
+ * Whether to show a stored log in addition to the pod's log. The last lines of a killed process may never have reached
+ * the pod's log.
+ */
 export function addsToPodLog({ state }: TaskLogFields, isInPodLog: boolean): boolean {
   return !isInPodLog || state === 'Lost';
 }

@@ -1,3 +1,5 @@
+// Presents the stored log of an attempt as a Kubernetes-style TaskLog object with table columns, for the data API and
+// `kubectl get tasklogs`.
 import { attemptName } from '../attempts/fold/recorded-attempt.ts';
 import { taskObject, timeOf } from '../attempts/show/task-object.ts';
 import type { ApiObject } from '../queue-contents/api-object.ts';

@@ -1,3 +1,5 @@
+// Builds the Kubernetes object metadata (name, UID, labels) for the objects that the data API serves, such as waiting
+// tasks and dead letters. These objects are computed from Redis on request, and are not stored in the cluster.
 import { isoOf, msOf } from '../base/iso-date.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import { contentName, contentUid, type ContentPlace } from './content-name.ts';
@@ -18,7 +20,7 @@ export interface ApiObject<Kind extends string = string> {
 export interface ObjectFacts {
   readonly namespace: string;
   readonly place: ContentPlace;
-  /** Those that Kubernetes does not allow as labels are left out. */
+  /** Values that Kubernetes does not allow in labels are omitted. */
   readonly labels: Readonly<Record<string, string>>;
   readonly createdAt: string | undefined;
 }
@@ -42,12 +44,12 @@ export function apiObject<Kind extends string>(
   };
 }
 
-/** The labels whose values Kubernetes allows. */
+/** Returns the labels whose values Kubernetes allows. */
 export function fitLabels(labels: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(labels).filter(([, value]) => labelValue.test(value)));
 }
 
-/** A time as Kubernetes writes it in metadata, without fractions. */
+/** Formats a time as Kubernetes does in metadata, without fractions of a second. */
 function secondsOf(time: string | undefined): string | null {
   const atMs = msOf(time ?? '');
   return Number.isNaN(atMs) ? null : isoOf(atMs).replace(/\.\d+\+00:00$/, 'Z');

@@ -1,13 +1,18 @@
+// Validates a merge patch that a user sends to the data API for a CanvasRun, and translates it into a request to the
+// operator: promote the run to a Workflow, cancel it, or retry it. No other field of a CanvasRun can be changed.
 import { fieldsOf, type Fields } from '../base/json-fields.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { CanvasRun } from './show-canvas-run.ts';
 
-/** What the operator can be asked to do with a run that has no Workflow. */
+/** What the operator can be asked to do with a CanvasRun. `Workflow` promotes it. */
 export type RunWish = 'Workflow' | 'Cancel' | 'Retry';
 
 const mayRunAgain: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
 
-/** What a merge patch asks for; undefined if it changes nothing. Fails with a sentence that names the way out. */
+/**
+ * Returns the action that a merge patch requests, or undefined if it changes nothing. Fails with a message that says
+ * what to do instead.
+ */
 export function wishIn(patch: unknown, run: CanvasRun): Result<RunWish | undefined, string> {
   const { name, namespace } = run.metadata;
   const { spec, metadata, apiVersion: _version, kind: _kind, ...others } = fieldsOf(patch);

@@ -1,26 +1,29 @@
-/** Where something lies that the data API shows: the TaskQueue, and the mark of its entry in a list. */
+// Names the data API objects that represent an entry of a Redis list, such as a waiting task or a dead letter. A name
+// is `<queue>-<digest of the entry>`, so the entry can be found again from the name alone.
+
+/** Identifies a list entry: its TaskQueue, and its mark, which is a short digest of the entry. */
 export interface ContentPlace {
   readonly queue: string;
   readonly mark: string;
 }
 
-/** How many characters a mark has: the first of a SHA-1 in hexadecimal digits. */
+/** The length of a mark, which is the start of a SHA-1 in hexadecimal. */
 export const markLength = 12;
 
 const shape = new RegExp(`^(.+)-([0-9a-f]{${markLength}})$`);
 
-/** The name of an object. It leads back to its place, so that nothing has to be searched in other queues. */
+/** Returns the name of the entry's object. It contains the queue, so that a lookup need not search other queues. */
 export function contentName({ queue, mark }: ContentPlace): string {
   return `${queue}-${mark}`;
 }
 
-/** Undefined if no object can have this name. */
+/** Inverse of `entryNameOf`. Returns undefined if no object can have this name. */
 export function placeOf(name: string): ContentPlace | undefined {
   const [, queue, mark] = shape.exec(name) ?? [];
   return queue === undefined || mark === undefined ? undefined : { queue, mark };
 }
 
-/** A UID that belongs to the name for ever, as Kubernetes wants one. */
+/** Returns a UID that is always the same for a name, because Kubernetes requires one. */
 export function contentUid({ mark }: ContentPlace): string {
   return `00000000-0000-8000-8000-${mark}`;
 }

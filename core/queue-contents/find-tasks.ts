@@ -1,3 +1,5 @@
+// Finds one page of the tasks of a run that match a selector, for the data API's list of WorkflowTasks. Can list failed
+// tasks first.
 import type { TaskStep } from '../canvas/plan.ts';
 import { shownState, type TaskSlot } from '../workflow/status/step-rows.ts';
 import type { RunIdentity } from '../workflow/publish/message.ts';
@@ -17,7 +19,7 @@ export interface ShownRun {
   readonly view: RunView;
 }
 
-/** The task after which a page continues. `pass` counts how often the run was gone through before. */
+/** The task after which the next page starts. `pass` is 1 in the second scan of the run, after the failed tasks. */
 export interface TaskPlace {
   readonly pass: number;
   readonly step: number;
@@ -25,7 +27,7 @@ export interface TaskPlace {
 }
 
 export interface TaskSearch {
-  /** Conditions on the labels and fields of tasks. */
+  /** Selector requirements on the labels and fields of tasks. */
   readonly wanted: readonly Requirement[];
   /** Whether failed tasks come before all others. Otherwise tasks come in the order of the spec. */
   readonly failedFirst: boolean;
@@ -41,7 +43,7 @@ export interface FoundTasks {
 
 const bad: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);
 
-/** Finds a page of the tasks of a run. Members of a map have none before the map begins. */
+/** Finds a page of the tasks of a run. A map has no tasks until it has been expanded. */
 export function findTasks(run: ShownRun, { wanted, failedFirst, limit, after }: TaskSearch): FoundTasks {
   const tasks: TaskSlot[] = [];
   const passes = failedFirst ? [0, 1] : [0];
@@ -69,7 +71,7 @@ function isWanted(
   { state, wanted }: { readonly state: string; readonly wanted: readonly Requirement[] },
 ): boolean {
   if (wanted.length === 0) return true;
-  // Most tasks of a large run drop out here, before a name is made for them.
+  // Checks the state first, so that most tasks of a large run are rejected before their name is built.
   const [byState, others] = [wanted.filter(isOnState), wanted.filter((each) => !isOnState(each))];
   return isSelected({ state }, byState) && (others.length === 0 || isSelected(taskTexts(run, slot, state), others));
 }
@@ -104,7 +106,10 @@ function* slotsAfter(view: RunView, pass: number, last: TaskPlace | undefined): 
   }
 }
 
-/** The members of a step within maps, in the order of their items. `last` is -1 for all of them. */
+/**
+ * Yields the members of a step within maps, in the order of their items, starting after `last`. Pass -1 for all of
+ * them.
+ */
 function* membersAfter({ plan, state }: RunView, step: TaskStep, last: number): Generator<TaskSlot> {
   const all = begunMapsOf(plan, state.maps, step.map);
   const ofLast = last === -1 ? undefined : begunMapAt(plan, state.maps, { step: step.map, member: last });

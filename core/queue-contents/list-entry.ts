@@ -1,24 +1,26 @@
+// Extracts a Celery message or a dead letter from an entry of a Redis list. The data API reads only the beginning and
+// the end of a long entry, so these functions also handle truncated text.
 import { stringOf } from '../base/json-fields.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 
-/** An element of a Redis list as the data API reads it: never more than its beginning and its end. */
+/** An element of a Redis list, or only its beginning and its end if it is long. */
 export interface ListEntry {
-  /** Tells it from the others in its list: the beginning of a digest. */
+  /** Identifies the entry within its list: the start of its digest. */
   readonly mark: string;
   readonly bytes: number;
-  /** The whole text, or its beginning. */
+  /** The complete text, or the beginning of a long one. */
   readonly head: string;
-  /** The end of a long text. Undefined if `head` is the whole. */
+  /** The end of a long text. Undefined if `head` is complete. */
   readonly tail: string | undefined;
 }
 
-/** The text of a message. Of a long one the body, which comes first, is replaced by an empty one. */
+/** The text of a message. In a long message the body, which comes first, is replaced by an empty one. */
 export interface ShownMessage {
   readonly text: string;
   readonly isCut: boolean;
 }
 
-/** The message that a list of a queue holds. */
+/** Extracts the message from an entry of a queue's list. */
 export function messageIn({ head, tail }: ListEntry): ShownMessage {
   if (tail === undefined) return { text: head, isCut: false };
   return { text: withoutBody(tail), isCut: true };
@@ -31,7 +33,7 @@ export interface BuriedMessage {
   readonly shown: ShownMessage;
 }
 
-/** Reads an entry of a list of dead letters. One that nobody can read is shown as what it is. */
+/** Parses an entry of a dead letter list. An entry that cannot be parsed gets the reason `Unreadable`. */
 export function letterIn(entry: ListEntry): BuriedMessage {
   return entry.tail === undefined ? wholeLetter(entry.head) : cutLetter(entry.head, entry.tail);
 }
@@ -50,7 +52,7 @@ function wholeLetter(text: string): BuriedMessage {
 
 const unreadable = { reason: 'Unreadable', message: 'this entry is no dead letter', at: undefined };
 
-/** The message is a string within the letter, and the letter's last value. */
+/** Parses a truncated dead letter. The message is a JSON string within the dead letter, and its last value. */
 function cutLetter(head: string, tail: string): BuriedMessage {
   const fields = objectIn(`${head.slice(0, Math.max(0, head.search(/,\s*"text":/)))}}`) ?? {};
   const { reason, message, at } = fields;
@@ -64,7 +66,10 @@ function cutLetter(head: string, tail: string): BuriedMessage {
   };
 }
 
-/** The end of a message from where its body ends, made into a message. Bodies are base64 and hold no quotes. */
+/**
+ * Rebuilds a message with an empty body from the end of its text. Bodies are base64 and contain no quotes, so the first
+ * quote ends the body.
+ */
 function withoutBody(tail: string): string {
   const end = tail.indexOf('"');
   return end === -1 ? '' : `{"body":"${tail.slice(end)}`;

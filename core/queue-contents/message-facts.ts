@@ -1,3 +1,5 @@
+// Extracts the fields that the data API shows of a raw Celery message: task name, id, arguments, priority and times.
+// Tolerates malformed and truncated messages.
 import { shorten } from '../base/cut-text.ts';
 import { fieldsOf, stringOf } from '../base/json-fields.ts';
 import { decodeTaskMessage, type Inflate } from '../celery/decode-task-message.ts';
@@ -5,30 +7,30 @@ import { taskIn } from '../celery/large-value.ts';
 import { keyHeader, sentAgainHeader } from '../celery/task-message.ts';
 import { objectIn, type ShownMessage } from './list-entry.ts';
 
-/** What a message says of its task and of itself, for people and for sending it again. */
+/** The fields of a message that are shown to users, or are needed to send it again. */
 export interface MessageFacts {
   readonly task: string;
   readonly id: string;
-  /** JSON text, cut. Undefined if the message is too long to be read whole, or unreadable. */
+  /** JSON text, possibly truncated. Undefined if the message is unreadable, or too long to be read completely. */
   readonly args: string | undefined;
   readonly kwargs: string | undefined;
   readonly priority: number;
   /** ISO 8601, as the client wrote it. */
   readonly expires: string | undefined;
   readonly eta: string | undefined;
-  /** The UID of the Workflow whose step this is. */
+  /** The UID of the Workflow of which this task is a step. */
   readonly workflowUid: string | undefined;
-  /** How often it was a dead letter before, and since when. */
+  /** How many times the message was a dead letter before, and when the first time was. */
   readonly before: { readonly count: number; readonly firstTime: string } | undefined;
 }
 
 export interface Shown {
-  /** How many characters of the arguments are shown. */
+  /** Maximum number of characters of the arguments that are shown. */
   readonly mostCharacters: number;
   readonly inflate?: Inflate;
 }
 
-/** Reads what can be read. Never throws. */
+/** Extracts whatever fields are readable. Never throws. */
 export function factsOf(message: ShownMessage, shown: Shown): MessageFacts {
   const parts = objectIn(message.text) ?? {};
   const headers = fieldsOf(parts['headers']);

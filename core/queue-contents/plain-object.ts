@@ -1,15 +1,14 @@
+// Removes control characters from the objects that the data API serves. Errors, tracebacks and names come from
+// arbitrary tasks, and `kubectl describe` would print them to the terminal unescaped.
 import { isRawNumber } from '../base/json-text.ts';
 import { plainJson, plainText } from '../base/plain-text.ts';
 
-/** Programs read these, so they stay as they are. */
+/** Fields that programs read, and that therefore stay unchanged. */
 const exact: ReadonlySet<string> = new Set(['metadata', 'spec', 'result', 'taskId']);
-/** These are JSON in a text. */
+/** Fields whose value is a string that contains JSON. */
 const json: ReadonlySet<string> = new Set(['args', 'kwargs']);
 
-/**
- * An object of the data API without control characters in the texts for people. Errors, tracebacks and names come from
- * any task, and `kubectl describe` prints them as they are.
- */
+/** Returns a copy of the object without control characters in its human-readable strings. */
 export function plainObject<Item extends object>(item: Item): Item {
   return plainValue(item, '') as Item;
 }

@@ -1,35 +1,43 @@
+// Turns the selectors of a list request for CanvasRuns into a filter, and determines which of the lists in Redis can
+// contain matches, so that the data API reads only those.
 import { fail, ok, type Result } from '../base/result.ts';
 import { isSelected, type Requirement } from './selector.ts';
 import type { CanvasRun } from './show-canvas-run.ts';
 
-/** Redis keeps runs without a Workflow in these lists. `Failed` has every end but success. */
+/** The lists in which Redis stores CanvasRuns. `Failed` has all ended runs that did not succeed. */
 export const runShelves = ['Live', 'Failed', 'Succeeded'] as const;
 export type RunShelf = (typeof runShelves)[number];
 
-/** Field selectors for the same three lists. Read one by one, thousands of successes hide no failure. */
+/**
+ * Field selectors for the same three lists. A client that reads them separately sees failures even among thousands of
+ * successes.
+ */
 export const canvasRunParts = ['ended=false', 'ended=true,state!=Succeeded', 'state=Succeeded'] as const;
 
 export interface CanvasRunSelection {
-  /** The lists in which wanted runs may be. */
+  /** The lists that may contain matching runs. */
   readonly shelves: readonly RunShelf[];
-  /** Whether no small run can be wanted. There may be a hundred thousand. */
+  /** Whether no worker-driven run can match. Skipping them matters, because there may be a hundred thousand. */
   readonly skipsSmall: boolean;
-  /** A piece of an id that is searched for, in lower case. A small run can have that only in its name or id. */
+  /**
+   * The part of an id that is searched for, in lower case. In a worker-driven run it can occur only in the name or the
+   * id.
+   */
   readonly smallWith: string | undefined;
-  /** The name of the only run that can be wanted, if there is one. */
+  /** The name of the only run that can match, if the selectors give one. */
   readonly name: string | undefined;
   readonly isWanted: (run: CanvasRun) => boolean;
 }
 
 const known = ['state', 'ended', 'queue', 'text', 'metadata.name', 'metadata.namespace'];
 
-/** In every other state, the engine has the run or it has ended. */
+/** The states of a worker-driven run. In every other state, the engine drives the run or it has ended. */
 const smallStates = ['Running', 'Finalizing'];
 
-/** Hex digits that are neither a word nor a date. */
+/** Matches the start of an id: hexadecimal digits that are neither a word nor a date. */
 const startOfId = /^(canvas-)?(?=.*\d)[\da-f]{6}[-\da-f]*$/;
 
-/** Reads the selectors of a list. Fails with a sentence. */
+/** Builds the filter from the selectors of a list request. Fails with a message for the user. */
 export function canvasRunSelectionOf(
   labels: readonly Requirement[],
   fields: readonly Requirement[],
@@ -41,7 +49,7 @@ export function canvasRunSelectionOf(
   if (odd !== undefined) return fail(`ended is "${odd}"; give true or false`);
   const states = fields.filter(({ key }) => key === 'state');
   const isOnlySuccess = states.some(({ operator, values }) => operator === 'In' && values.join() === 'Succeeded');
-  // A run is among the live ones until its client has been told of its end.
+  // A run stays in the list `Live` until its client has been notified of its end.
   const mayHave: Readonly<Record<RunShelf, boolean>> = {
     Live: true,
     Failed: isSelected({ ended: 'true' }, ends) && !isOnlySuccess,
@@ -71,7 +79,7 @@ function holds(run: CanvasRun, requirement: Requirement): boolean {
   return isSelected({ ...names, queue, state, ended: String(finishedAt !== undefined) }, [requirement]);
 }
 
-/** What `text` searches. */
+/** The text in which the selector `text` searches. */
 function textOf({ metadata: { name, namespace }, taskId, queue, status = {} }: CanvasRun): string {
   const { state = 'Pending', step, conditions = [] } = status;
   return [name, namespace, taskId, `queue=${queue}`, `state=${state}`, step, conditions[0]?.message]

@@ -1,15 +1,17 @@
+// Turns the selectors of a list request for PastWorkflows, the history of ended runs, into a filter. Supports a time
+// range (`since`, `until`) and a text search (`text`).
 import { parseDurationMs } from '../base/duration.ts';
 import { msOf } from '../base/iso-date.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { isSelected, type Requirement } from './selector.ts';
 import type { PastWorkflow } from './show-past-workflow.ts';
 
-/** Which ended runs are wanted. */
+/** A filter for ended runs. */
 export interface PastSelection {
   /** The run ended at this time or later, in milliseconds since 1970. */
   readonly sinceMs: number;
   readonly untilMs: number;
-  /** The only Workflow whose runs are wanted. Undefined if there may be several. */
+  /** The only Workflow whose runs can match. Undefined if there may be several. */
   readonly workflow: string | undefined;
   readonly isWanted: (run: PastWorkflow) => boolean;
 }
@@ -17,7 +19,7 @@ export interface PastSelection {
 const times: ReadonlySet<string> = new Set(['since', 'until']);
 const known = ['workflow', 'state', 'task', 'queue', 'text', 'since', 'until', 'metadata.name', 'metadata.namespace'];
 
-/** Reads the selectors of a list. Fails with a sentence. */
+/** Builds the filter from the selectors of a list request. Fails with a message for the user. */
 export function pastSelectionOf(
   labels: readonly Requirement[],
   fields: readonly Requirement[],
@@ -37,7 +39,10 @@ export function pastSelectionOf(
   });
 }
 
-/** NaN for a text that is no time. Undefined if the field is not named. */
+/**
+ * Parses a time, or a duration before now. Returns NaN if the value is neither, and undefined if no selector sets the
+ * field.
+ */
 function timeIn(fields: readonly Requirement[], key: string, nowMs: number): number | undefined {
   const found = fields.find((each) => each.key === key);
   if (found === undefined) return undefined;
@@ -46,7 +51,10 @@ function timeIn(fields: readonly Requirement[], key: string, nowMs: number): num
   return agoMs === undefined ? msOf(text) : nowMs - agoMs;
 }
 
-/** What `text` searches. Whoever owns a Redis may have written other things than names into the lists. */
+/**
+ * The text in which the selector `text` searches. Values that are not strings are skipped, because whoever owns the
+ * Redis may have written them.
+ */
 function textOf({ workflow, state, message, tasks, queues, metadata }: PastWorkflow): string {
   const parts: readonly unknown[] = [workflow, state, message, metadata.namespace, ...tasks, ...queues];
   return parts
@@ -55,7 +63,7 @@ function textOf({ workflow, state, message, tasks, queues, metadata }: PastWorkf
     .toLowerCase();
 }
 
-/** A run has several tasks and queues. One that is named has to be among them. */
+/** Whether a run meets a requirement. A run has several tasks and queues, and the requested one must be among them. */
 function holds(run: PastWorkflow, requirement: Requirement): boolean {
   const { key, operator, values } = requirement;
   if (times.has(key)) return true;

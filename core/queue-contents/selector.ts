@@ -1,3 +1,4 @@
+// Parses and evaluates Kubernetes label and field selectors, for the list requests of the data API.
 import { fail, ok, type Result } from '../base/result.ts';
 
 type Texts = Readonly<Record<string, string>>;
@@ -9,13 +10,13 @@ export interface Requirement {
   readonly values: readonly string[];
 }
 
-/** A condition ends at a comma that stands outside of parentheses. */
+/** Matches one condition, which ends at a comma outside parentheses. */
 const part = /(?:[^,(]|\([^)]*\))+/g;
 const setBased = /^\s*([^\s!=(]+)\s+(in|notin)\s*\(([^)]*)\)\s*$/;
 const equality = /^\s*([^\s!=(]+)\s*(==|=|!=)\s*([^\s=!(]*)\s*$/;
 const existence = /^\s*(!?)\s*([^\s!=(]+)\s*$/;
 
-/** Reads a `labelSelector` or `fieldSelector` as Kubernetes writes them. Fails with a sentence. */
+/** Parses a `labelSelector` or `fieldSelector`. Fails with a message for the user. */
 export function parseSelector(text: string): Result<readonly Requirement[], string> {
   const requirements: Requirement[] = [];
   for (const [each] of text.matchAll(part)) {

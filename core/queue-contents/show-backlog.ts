@@ -1,3 +1,5 @@
+// Builds the Backlog objects of the data API, which count the waiting, scheduled and dead messages of a queue, and
+// defines the columns of Backlogs and KeyBacklogs in `kubectl get`.
 import type { BacklogFields } from '../resources/queue-contents/backlog.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { Stray } from '../resources/queue-contents/stray.ts';
@@ -9,10 +11,10 @@ import { keyCell } from './waiting/waiting-words.ts';
 export type Backlog = ApiObject<'Backlog'> & BacklogFields;
 export type KeyBacklog = ApiObject<'KeyBacklog'> & BacklogFields;
 
-/** A list of backlogs that asks for this label has the queues without a TaskQueue, and only those. */
+/** A list request for Backlogs that selects this label returns only stray queues: those without a TaskQueue. */
 export const strayLabel = 'arpeggio.dev/stray';
 
-/** The object for what waits in a TaskQueue. It has the TaskQueue's name and labels. */
+/** Builds the Backlog of a TaskQueue, with the TaskQueue's name and labels. */
 export function showBacklog({ metadata }: TaskQueue, fields: BacklogFields): Backlog {
   const { name, namespace, uid, creationTimestamp, labels = {} } = metadata;
   return {
@@ -23,7 +25,7 @@ export function showBacklog({ metadata }: TaskQueue, fields: BacklogFields): Bac
   };
 }
 
-/** The object for a queue without a TaskQueue. No TaskQueue can have its name, so to delete it empties none. */
+/** Builds the Backlog of a stray queue. No TaskQueue can have its name, so deleting it cannot purge a TaskQueue. */
 export function showStrayBacklog(namespace: string, queueName: string, stray: Stray): Backlog {
   const name = `stray:${queueName.replaceAll(/[^\w.-]/g, '_')}`;
   return {

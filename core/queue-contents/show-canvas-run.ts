@@ -1,3 +1,5 @@
+// Builds the CanvasRun objects of the data API, which show the runs of sent canvases that have no Workflow object, and
+// defines their columns in `kubectl get`.
 import { defined } from '../base/defined.ts';
 import { costColumns } from '../cost/cost-columns.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
@@ -13,7 +15,7 @@ export interface CanvasRun extends ApiObject<'CanvasRun'> {
   readonly status?: WorkflowStatus;
 }
 
-/** The object for a run without a Workflow. Its checkpoint is for the operator alone. */
+/** Converts the stored form of a CanvasRun. Omits the checkpoint, which only the operator needs. */
 export function showCanvasRun(
   { metadata, spec, status }: Workflow,
   sent: Pick<CanvasRun, 'taskId' | 'queue'> & { readonly namespace: string },
@@ -30,7 +32,7 @@ export function showCanvasRun(
   };
 }
 
-/** A run as lists show it. */
+/** Omits the result, which lists do not show. */
 export function abridgeCanvasRun(run: CanvasRun): CanvasRun {
   if (run.status === undefined) return run;
   const { result: _result, ...status } = run.status;

@@ -1,3 +1,5 @@
+// Converts an entry of a queue's dead letter list in Redis into a DeadLetter object of the data API, and defines its
+// columns in `kubectl get`.
 import { apiObject, type ApiObject } from './api-object.ts';
 import type { ContentPlace } from './content-name.ts';
 import { letterIn, type ListEntry } from './list-entry.ts';
@@ -8,13 +10,12 @@ import { defined } from '../base/defined.ts';
 
 export type DeadLetter = ApiObject<'DeadLetter'> & DeadLetterFields;
 
-/** A dead letter as the API shows it, and the facts that sending it again needs. */
+/** A dead letter as the API shows it, and the fields of its message that are needed to send it again. */
 export interface FoundLetter {
   readonly object: DeadLetter;
   readonly facts: MessageFacts;
 }
 
-/** The object for an entry of a queue's list of dead letters. */
 export function showDeadLetter(
   entry: ListEntry,
   { namespace, queue }: { readonly namespace: string; readonly queue: string },

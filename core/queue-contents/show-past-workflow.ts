@@ -1,3 +1,5 @@
+// Converts the history record of an ended run into a PastWorkflow object of the data API, and defines its name and its
+// columns in `kubectl get`.
 import { defined } from '../base/defined.ts';
 import { costColumns } from '../cost/cost-columns.ts';
 import type { PastDetails, PastSummary } from '../history/past-run.ts';
@@ -9,7 +11,7 @@ import { ageText, type Column } from './table.ts';
 
 export type PastWorkflow = ApiObject<'PastWorkflow'> & PastWorkflowFields;
 
-/** So many characters of the UID tell runs apart that had the same name. */
+/** Length of the UID prefix that distinguishes runs with the same name. */
 const uidCharacters = 8;
 
 /** Such as `nightly:45fd7800`. Many runs may have had the same name. */
@@ -17,13 +19,13 @@ function pastWorkflowName({ workflow, uid }: Pick<PastSummary, 'workflow' | 'uid
   return `${workflow}:${uid.slice(0, uidCharacters)}`;
 }
 
-/** What the name of an object says. Without the second part it is the latest run that had the name. */
+/** Parses the name of a PastWorkflow. A name without the UID prefix means the latest run with that name. */
 export function namedRunOf(name: string): { readonly workflow: string; readonly uidStart: string } {
   const [workflow = '', uidStart = ''] = name.split(':');
   return { workflow, uidStart };
 }
 
-/** The object for an ended run. Lists show no details. */
+/** Builds the object for an ended run. Lists pass no `details`. */
 export function showPastWorkflow(
   { uid, labels, run: _run, cost, ...summary }: PastSummary,
   namespace: string,

@@ -1,3 +1,5 @@
+// Converts a message that waits in a TaskQueue into a QueuedTask object of the data API, with its position and expected
+// wait, and defines its columns in `kubectl get`.
 import { defined } from '../base/defined.ts';
 import type { QueuedTaskFields } from '../resources/queue-contents/queued-task.ts';
 import { apiObject, type ApiObject } from './api-object.ts';
@@ -21,7 +23,6 @@ export interface WaitingEntry {
 
 type Home = PacedQueue & { readonly metadata: { readonly namespace: string; readonly name: string } };
 
-/** The object for a message that waits in a TaskQueue. */
 export function showQueuedTask(waiting: WaitingEntry, home: Home, shown: Shown, nowMs: number): QueuedTask {
   const { entry, position, isScheduled, ahead, parked } = waiting;
   const { namespace, name: queue } = home.metadata;

@@ -1,3 +1,5 @@
+// Converts an entry of Celery's result backend into a TaskResult object of the data API, and defines its columns in
+// `kubectl get`.
 import { shorten } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
 import { isoOf } from '../base/iso-date.ts';
@@ -13,7 +15,7 @@ export type TaskResult = ApiObject<'TaskResult'> & TaskResultFields;
 export interface KeptResult {
   readonly id: string;
   readonly bytes: number;
-  /** The whole text, or its beginning. */
+  /** The complete text, or only its beginning. */
   readonly text: string;
   readonly isWhole: boolean;
   readonly expiresAtMs: number | undefined;
@@ -22,11 +24,10 @@ export interface KeptResult {
 export interface ResultSurroundings {
   readonly namespace: string;
   readonly workflow: string | undefined;
-  /** How many characters of the result are shown. */
+  /** Maximum number of characters of the result that are shown. */
   readonly mostCharacters: number;
 }
 
-/** The object for a kept result. */
 export function showTaskResult(kept: KeptResult, surroundings: ResultSurroundings): TaskResult {
   const { namespace, workflow, mostCharacters } = surroundings;
   const { id: name, bytes, expiresAtMs } = kept;

@@ -1,3 +1,5 @@
+// Converts the per-minute metrics of a TaskQueue or a WorkerPool into a QueueTrend or PoolTrend object of the data API,
+// and defines its columns in `kubectl get`.
 import { isoOf } from '../base/iso-date.ts';
 import type { ObjectMetadata } from '../resources/object-metadata.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
@@ -12,11 +14,11 @@ export type Trend = ApiObject & { readonly points: readonly Point[] };
 export interface TrendFacts {
   readonly kind: string;
   readonly measures: readonly Measure[];
-  /** By the minutes since 1970, the oldest first. */
+  /** Keyed by minutes since 1970, oldest first. */
   readonly samples: ReadonlyMap<number, Sample>;
 }
 
-/** The object for the last day of a TaskQueue or a WorkerPool. It has the name and the labels of that. */
+/** Builds the time series of the last day. It has the name and labels of its TaskQueue or WorkerPool. */
 export function showTrend(metadata: ObjectMetadata, { kind, measures, samples }: TrendFacts): Trend {
   const { name, namespace, uid, creationTimestamp, labels = {} } = metadata;
   const points = [...samples].map(([minute, sample]) => {
@@ -35,7 +37,7 @@ export function showTrend(metadata: ObjectMetadata, { kind, measures, samples }:
   };
 }
 
-/** The columns of a trend: for how many minutes it has numbers, and the highest of one measure. */
+/** The columns of a trend: the number of minutes with data, and the maximum of one measure. */
 export function trendColumns(measure: string): readonly Column<Trend>[] {
   const most = ({ points }: Trend): number | undefined => {
     const known = points.map((point) => point[measure]).filter((value) => typeof value === 'number');

@@ -1,3 +1,5 @@
+// Converts the state of one task of a run into a WorkflowTask object of the data API, with its times, error and result,
+// and defines its columns in `kubectl get`.
 import { shorten } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
 import { durationText } from '../base/duration-text.ts';
@@ -23,23 +25,22 @@ import { workflowTaskName } from './workflow-task-name.ts';
 
 export type WorkflowTask = ApiObject<'WorkflowTask'> & WorkflowTaskFields;
 
-/** What is known of a task beside its slot. */
+/** What is known about a task in addition to its state slot. */
 export interface TaskDetails {
   readonly times: TaskTimes;
   readonly queueOf: (step: TaskStep, attempt: number) => string | undefined;
-  /** The failure that the run keeps. */
+  /** The failure that is stored in the run's state. */
   readonly failure?: JsonText | undefined;
-  /** Of a failed task within a map. */
+  /** The items of a failed task within a map. */
   readonly items?: readonly ShownItem[] | undefined;
-  /** What the result store has under the id of the task. */
+  /** The entry of the result store for the task's id. */
   readonly stored?: StoredResult | undefined;
-  /** How many characters of the error are shown. */
+  /** Maximum number of characters of the error that are shown. */
   readonly mostCharacters: number;
-  /** Whether result and traceback are shown. */
+  /** Whether the task was requested on its own. Only then are its result and traceback shown. */
   readonly isAlone: boolean;
 }
 
-/** The object for one task of a run. */
 export function showWorkflowTask(run: ShownRun, task: TaskSlot, details: TaskDetails): WorkflowTask {
   const { namespace, workflow, identity, view } = run;
   const { step, member } = task;

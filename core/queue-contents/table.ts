@@ -1,3 +1,5 @@
+// Renders a list of data API objects as a Kubernetes `Table` (`meta.k8s.io/v1`), the format that `kubectl get` requests
+// and prints.
 import { durationText } from '../base/duration-text.ts';
 import { msOf } from '../base/iso-date.ts';
 import { plainLine } from '../base/plain-text.ts';
@@ -15,7 +17,7 @@ interface Item {
   readonly metadata: { readonly name: string };
 }
 
-/** A list in the form that kubectl prints, `Table` of `meta.k8s.io/v1`. `objectOf` says what each row has of its object. */
+/** Builds the table. `objectOf` returns the part of its object that each row includes. */
 export function tableOf<Each extends Item>(
   items: readonly Each[],
   columns: readonly Column<Each>[],
@@ -39,19 +41,22 @@ export function tableOf<Each extends Item>(
   };
 }
 
-/** Names and arguments come from anybody. kubectl prints them to a terminal as they are. */
+/**
+ * Removes control characters, because names and arguments are untrusted and kubectl prints them to the terminal
+ * unescaped.
+ */
 function shown(cell: string | number | undefined): string | number {
   return typeof cell === 'string' ? plainLine(cell) : (cell ?? '');
 }
 
 export interface TableSettings<Each> {
-  /** Of the list: where to continue, for example. */
+  /** The metadata of the list, such as its continue token. */
   readonly metadata: object;
   readonly nowMs: number;
   readonly objectOf: (item: Each) => object | null;
 }
 
-/** How long ago something was, as kubectl shows ages. */
+/** Formats how long ago a time was, as kubectl shows ages. */
 export function ageText(time: string | undefined, nowMs: number): string {
   const atMs = msOf(time ?? '');
   if (Number.isNaN(atMs)) return '<unknown>';

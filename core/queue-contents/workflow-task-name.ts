@@ -1,15 +1,18 @@
+// Builds and parses the names of the data API's WorkflowTask objects. A name consists of the Workflow's name and the
+// task's path in the spec, such as `nightly:chain-2.map.17`.
 import type { PlanStep } from '../canvas/plan.ts';
 
-/** Where a task stands: the name of its Workflow, and the rest of the object's name. */
+/** A parsed name: the name of the Workflow, and the rest. */
 export interface NamedTask {
   readonly workflow: string;
-  /** The place in the spec, such as `chain-2.map.17`. Empty for the only task of a Workflow. */
+  /** The task's path in the spec, such as `chain-2.map.17`. Empty for the only task of a Workflow. */
   readonly place: string;
 }
 
 /**
- * The name of the object for a task, such as `nightly:chain-2.map.17` for item 17 of `spec.chain[2].map`. `positions` has
- * one such number for each map around the task. The name stays the same whatever happens to the task. The name of a Workflow may hold dots, but no colon.
+ * Returns the name of a task's object, such as `nightly:chain-2.map.17` for item 17 of `spec.chain[2].map`. `positions`
+ * has one item index for each map around the task. The name stays the same whatever happens to the task. The separator
+ * is a colon, because the name of a Workflow may contain dots but no colon.
  */
 export function workflowTaskName(workflow: string, step: PlanStep, positions: readonly number[]): string {
   const place = placeName(step, positions);
@@ -21,7 +24,7 @@ export function namedTaskOf(name: string): NamedTask {
   return { workflow, place };
 }
 
-/** The part of the name after the colon. */
+/** Returns the part of the name after the colon. */
 export function placeName({ path }: Pick<PlanStep, 'path'>, positions: readonly number[]): string {
   const words = path.replace(/^spec\.?/, '').replace(/\[(\d+)\]/g, '-$1');
   return [words.toLowerCase(), ...positions].join('.');

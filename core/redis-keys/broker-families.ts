@@ -1,4 +1,5 @@
-// The keys of queues and workers, below `keyPrefix`. With RabbitMQ they are in the Redis of the results.
+// Documents the Redis keys of queues and workers, below `keyPrefix`: what each holds, how long it lives, and what
+// limits its size. With RabbitMQ they are in the results Redis. Part of the table in `key-families.ts`.
 import { days, hours, minutes, type KeyFamily } from './key-family.ts';
 
 export const queueFamilies: readonly KeyFamily[] = [

@@ -1,6 +1,9 @@
-/** Keys in Redis that have one purpose and one lifetime. The texts are Markdown, for `docs/look-up/redis-keys.md`. */
+/**
+ * A family of Redis keys with one purpose and one lifetime: a row of the table in `key-families.ts`. The texts are
+ * Markdown, for `docs/look-up/redis-keys.md`.
+ */
 export interface KeyFamily {
-  /** The names below the connection's prefix. `<name>` and `*` stand for any text. */
+  /** The key patterns below the connection's prefix. `<name>` and `*` match any text. */
   readonly keys: readonly string[];
   readonly holds: string;
   readonly owner: string;
@@ -10,7 +13,7 @@ export interface KeyFamily {
   readonly deletedBy?: string;
   /** How long a key may outlast its owner with default settings. 0: it is deleted. Undefined only for keys that are not ours. */
   readonly lingerSeconds: number | undefined;
-  /** Its size has a bound that does not depend on the number of tasks and runs. */
+  /** Set if its size has a limit that does not depend on the number of tasks and runs. */
   readonly isFixed?: true;
 }
 

@@ -1,4 +1,5 @@
-// The keys that exist only with RabbitMQ, below `arp:amqp:<vhost>:` in the Redis of the results.
+// Documents the Redis keys that exist only with RabbitMQ as the broker, below `arp:amqp:<vhost>:` in the results Redis:
+// what each holds, how long it lives, and what limits its size. Part of the table in `key-families.ts`.
 import { days, type KeyFamily } from './key-family.ts';
 
 export const rabbitFamilies: readonly KeyFamily[] = [

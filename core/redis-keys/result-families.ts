@@ -1,4 +1,5 @@
-// The keys of results and runs, below `resultKeyPrefix`.
+// Documents the Redis keys of results, runs and history, below `resultKeyPrefix`: what each holds, how long it lives,
+// and what limits its size. Part of the table in `key-families.ts`.
 import { days, hours, type KeyFamily } from './key-family.ts';
 
 export const resultFamilies: readonly KeyFamily[] = [

@@ -1,4 +1,7 @@
-/** Reasons of the condition BeatSending of a WorkerPool with celery.beat. */
+/**
+ * The reasons of the condition BeatSending, each with its documentation. A WorkerPool with `celery.beat` has this
+ * condition, which says whether its beat pod is sending the periodic tasks.
+ */
 export const beatSendingReasons = {
   Sending: 'A pod sends the schedule. The message names an entry that cannot be sent or whose task keeps failing.',
   OldPodSends: 'A pod sends the schedule, and the pod that should replace it cannot run. The message says why.',

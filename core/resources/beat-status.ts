@@ -1,3 +1,5 @@
+// The schema of a WorkerPool's beat status, which lists the periodic tasks of its Celery app. Also builds that status
+// from the cursors that the beat pod stores in Redis, one for each schedule entry.
 import { z } from 'zod';
 import { cutText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
@@ -5,7 +7,7 @@ import { isoOf } from '#core/base/iso-date.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { count, timestamp } from './leaf.ts';
 
-/** The status lists so many entries at most, which is about 60 kB. */
+/** Maximum number of entries that the status lists, which is about 60 kB. */
 export const mostBeatEntries = 200;
 const mostCharacters = 300;
 const text = () => z.string().max(mostCharacters);
@@ -52,17 +54,17 @@ export type BeatEntry = z.output<typeof beatEntrySchema>;
 export type BeatFailing = z.output<typeof failingSchema>;
 export type BeatStatus = z.output<typeof beatStatusSchema>;
 
-/** What the beats of a Celery app have stored. */
+/** The state that the beat pods of a Celery app have stored in Redis. */
 export interface BeatReading {
-  /** The pod that has the lease. `trouble` is empty unless a due task waits for the broker. */
+  /** The pod that holds the lease. `trouble` is empty unless a due task is waiting for the broker. */
   readonly sender?: { readonly pod: string; readonly pool: string; readonly trouble: string };
-  /** JSON, by the name of the entry. */
+  /** The cursor of each schedule entry as JSON, by entry name. */
   readonly cursors: Readonly<Record<string, string>>;
 }
 
-/** The end of the year 9999. The API server refuses later times. */
+/** The end of the year 9999. The API server rejects later times. */
 const latestMs = 253_402_300_799_000;
-/** From microseconds to whole seconds, as Kubernetes writes times. */
+/** Converts microseconds to a timestamp in whole seconds, as Kubernetes writes it. */
 const time = z
   .number()
   .transform((micros) => Math.floor(micros / 1_000))
@@ -73,7 +75,7 @@ const time = z
 const cut = z.string().transform(shownBeatText);
 const counted = z.number().transform((each) => Math.min(Math.max(0, Math.floor(each)), 2_147_483_647));
 
-/** `Cursor` of `python/arpeggio_launcher/beat/cursor.py`. */
+/** Mirrors `Cursor` in `python/arpeggio_launcher/beat/cursor.py`. */
 const cursorSchema = z.object({
   task: cut,
   rule: cut,
@@ -87,12 +89,12 @@ const cursorSchema = z.object({
   error: cut.optional().catch(undefined),
 });
 
-/** What users see of the cursors that a beat keeps in Redis, which are JSON by the name of their entry. */
+/** Converts the cursors that a beat stores in Redis (JSON, by entry name) to status entries. Skips unreadable ones. */
 export function beatEntriesOf(cursors: Readonly<Record<string, string>>): readonly BeatEntry[] {
   return Object.entries(cursors).flatMap(([name, json]) => entryOf(name, json) ?? []);
 }
 
-/** Names and errors come from the app, and `kubectl describe` prints them as they are. */
+/** Sanitizes and truncates a name or an error. They come from the app, and `kubectl describe` prints them unescaped. */
 export function shownBeatText(written: string): string {
   return cutText(plainLine(written), mostCharacters);
 }

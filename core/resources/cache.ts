@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { positiveSpan } from './leaf.ts';
 
-/** For how long, and under which version, the results of a task are used again. */
+/** The schema of a task's `cache` field: for how long, and under which version, its results are reused. */
 export const cacheSchema = z.strictObject(
   {
     ttl: positiveSpan().describe(

@@ -1,2 +1,2 @@
-/** An annotation of the Workflow of a canvas: the TaskQueue in which it came. */
+/** The annotation on the Workflow of a sent canvas that names the TaskQueue through which the client sent it. */
 export const canvasQueueAnnotation = 'arpeggio.dev/celery-task-queue';

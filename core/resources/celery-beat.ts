@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { podSettings } from './pod-settings.ts';
 
-/** `spec.celery.beat` of a WorkerPool. */
+/** The schema of `spec.celery.beat` of a WorkerPool, which runs Celery's periodic task scheduler in an extra pod. */
 export const celeryBeatSchema = z.strictObject({
   scheduler: z
     .string()

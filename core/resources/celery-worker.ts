@@ -1,11 +1,15 @@
+// The schema of `spec.celery` of a WorkerPool, which says how to run an image that contains a Celery app, and the CEL
+// rules that check it against the pool's other fields.
 import { z } from 'zod';
 import { workerOptions } from '../celery/settings/worker-options.ts';
 import { celeryBeatSchema } from './celery-beat.ts';
 import { maxMemory, maxTasks } from './child-limits.ts';
 
-/** The fields of a WorkerPool that say how an image with a Celery app is run. */
 
-/** A rule for each refused option. The short form may have its value attached, as in `-c4`. */
+/**
+ * One CEL rule for each `celery worker` option that `args` must not contain. A short option may have its value
+ * attached, as in `-c4`.
+ */
 const argumentRules = workerOptions.flatMap((option) => {
   if (option.verdict !== 'Refused') return [];
   const long = option.names.flatMap((name) => (name.startsWith('--') ? [name.slice(2)] : []));
@@ -93,7 +97,7 @@ export const celeryWorkerSchema = z
 
 export type CeleryWorkerSettings = z.output<typeof celeryWorkerSchema>;
 
-/** The variables by which the operator hands a Celery worker its connection. */
+/** The environment variables through which the operator passes the connection to a Celery worker. */
 export const celeryVariables = [
   'CELERY_BROKER_URL',
   'CELERY_BROKER_READ_URL',
@@ -101,7 +105,7 @@ export const celeryVariables = [
   'CELERY_RESULT_BACKEND',
 ] as const;
 
-/** Fields of a pool that go together, as rules over its whole spec. */
+/** CEL rules over the whole spec of a pool, for fields that depend on each other. */
 export const celeryRules = [
   {
     rule: "self.runtime == 'Celery' || !has(self.celery)",

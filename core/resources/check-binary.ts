@@ -4,7 +4,10 @@ import { tasksReadByConditions, tasksSplitHere } from '#core/canvas/read-values.
 import { refuse, type Walk } from './spec-walk.ts';
 import type { WorkflowSpec } from './workflow.ts';
 
-/** Refuses `binary` where the operator has to read the result, as only workers can. The spec is otherwise valid. */
+/**
+ * Validates `binary` in a Workflow spec. Only workers can decode a binary result, so it is rejected on a task whose
+ * result the operator must read, for a condition or for the items of a map. The spec must be valid otherwise.
+ */
 export function checkBinaryResults(spec: WorkflowSpec, walk: Walk): void {
   const plan = planOf(normalise(spec));
   const readers = [

@@ -1,3 +1,5 @@
+// Validates `dependsOn` in a Workflow spec: each name must be that of another member of the same group, and the
+// dependencies must not form a cycle.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { parentsFirst } from '#core/base/parents-first.ts';
 import type { Spot } from './place-in-workflow.ts';
@@ -17,12 +19,12 @@ export function hasParents({ dependsOn }: Fields): boolean {
   return Array.isArray(dependsOn) && dependsOn.length > 0;
 }
 
-/** The names in the `dependsOn` of an element. Its schema reports anything else that stands there. */
+/** Returns the names in the `dependsOn` of an element. Entries of other types are reported by its schema. */
 function parentNames({ dependsOn }: Fields): readonly string[] {
   return Array.isArray(dependsOn) ? dependsOn.filter((name) => typeof name === 'string') : [];
 }
 
-/** Checks `dependsOn` among the members of one group, and notes in their spots what each waits for. */
+/** Checks `dependsOn` among the members of one group, and records each member's dependencies in its tree position. */
 export function checkDependsOn(members: readonly Sibling[], walk: Walk): void {
   if (!members.some(({ fields }) => hasParents(fields))) return;
   const byName = new Map(members.flatMap(({ fields: { name } }, at) => (typeof name === 'string' ? [[name, at]] : [])));

@@ -1,3 +1,5 @@
+// Validates the leaf fields of a Workflow spec (those that contain no nested elements), such as a task's arguments,
+// time limits and retry policy. `parse-workflow-spec.ts` walks the tree and calls these checks for each element.
 import type { z } from 'zod';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { isRawNumber } from '#core/base/json-text.ts';
@@ -16,10 +18,10 @@ import { usedTemplateSchema } from './templates/template-reference.ts';
 import { runFields } from './workflow.ts';
 import { cacheSchema } from './cache.ts';
 
-/** Schemas, by name, of the fields that contain no elements. Fields with the same name mean the same everywhere. */
+/** The schemas of the leaf fields, by name. A field name has the same meaning everywhere in a spec. */
 const leaves: Readonly<Record<string, z.ZodType>> = { ...mapLeaves, ...runFields, ...elementLeaves };
 
-/** The fields within those of them that are objects. */
+/** The nested fields of those leaf fields that are objects. */
 const inners: Readonly<Record<string, object>> = {
   retry: retrySchema.shape,
   cache: cacheSchema.shape,
@@ -32,7 +34,10 @@ export const memberFieldNames: readonly string[] = ['cache', ...Object.keys(data
 /** The fields that can accompany `task`. */
 export const taskFieldNames: readonly string[] = [...Object.keys(taskFields), ...memberFieldNames];
 
-/** No key is empty, and none looks like the index of a list. An empty name is reported as an unknown one. */
+/**
+ * The syntax of a `$result` reference: no key is empty, and none looks like a list index. An empty step name is
+ * reported as an unknown one.
+ */
 const resultShape = /^[^.[]*(\.[^.[]+)*$/;
 
 export interface At {
@@ -40,7 +45,7 @@ export interface At {
   readonly spot: Spot;
 }
 
-/** Checks these fields against their schemas. Absent fields are valid. */
+/** Checks the fields named by `keys` against their schemas. Absent fields are valid. */
 export function checkLeaves(fields: Fields, path: string, { walk, keys }: Keys): void {
   for (const key of keys) if (fields[key] !== undefined) checkLeaf(key, fields[key], { path, walk });
 }
@@ -76,8 +81,8 @@ function checkLeaf(key: string, value: unknown, { path, walk }: { readonly path:
 }
 
 /**
- * Replaces a `RawNumber`, which the schemas would take for an object, by NaN: it is never a plain integer, so they
- * refuse it.
+ * Replaces a `RawNumber`, which the schemas would treat as an object, with NaN. It is never a plain integer, so the
+ * schemas must reject it.
  */
 function plain(value: unknown): unknown {
   return isRawNumber(value) ? Number.NaN : value;
@@ -97,7 +102,7 @@ function checkTimes(fields: Fields, path: string, walk: Walk): void {
   checkRetryWhen(policy, `${path}.retry.when`, walk);
 }
 
-/** Refuses unknown keys whose value is null as well; the schema does not see them. */
+/** Rejects unknown keys whose value is null, which are removed before the schema sees them. */
 function checkEmptyKeys(retry: unknown, path: string, walk: Walk): void {
   const known = Object.keys(retrySchema.shape);
   for (const [key, value] of Object.entries(retry ?? {}))

@@ -1,3 +1,5 @@
+// Validates a `map` element of a Workflow spec: the source of its items, the task that it runs for them, and the
+// options that exclude each other.
 import { isRawNumber } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { checkLeaves, checkTask, gatherResults, taskFieldNames, type At } from './check-fields.ts';
@@ -12,8 +14,8 @@ const itemFieldNames = taskFieldNames.filter((key) => key !== 'immutable');
 const excludedByChunk = ['args', 'kwargs'] as const;
 
 /**
- * Checks a map except for its `each`. Returns the number of members when the spec fixes it, and undefined when only the
- * run can tell.
+ * Checks a map except for its `each`. Returns the number of members if the spec determines it, and undefined if it is
+ * known only at run time.
  */
 export function checkMap(fields: Fields, path: string, at: At): number | undefined {
   const { walk } = at;
@@ -33,7 +35,7 @@ export function checkMap(fields: Fields, path: string, at: At): number | undefin
   return countItems({ ...fields, chunk: fields['chunk'] ?? fields['batch'] }, path, walk);
 }
 
-/** The field of the same name in a group takes less. */
+/** Checks `maxFailures` with the map's own schema, which accepts more forms than that of a group. */
 function checkMapFailures({ maxFailures }: Fields, path: string, walk: Walk): void {
   const [issue] =
     (maxFailures === undefined ? undefined : mapLeaves.maxFailures.safeParse(maxFailures).error?.issues) ?? [];

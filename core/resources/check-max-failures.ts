@@ -1,3 +1,4 @@
+// Validates where `maxFailures` appears in a Workflow spec, and tells the user where it belongs if it is misplaced.
 import { checkLeaves } from './check-fields.ts';
 import type { ElementKind } from './element.ts';
 import { refuse, type Fields, type Walk } from './spec-walk.ts';
@@ -9,7 +10,10 @@ const misplaced: Readonly<Record<Exclude<ElementKind, 'group'>, string>> = {
   map: 'belongs within map; move it one level down',
 };
 
-/** Checks `maxFailures` beside the kind of an element. Only a group has it there, because a group is a list. */
+/**
+ * Checks a `maxFailures` that is a sibling of the element's kind key. That is valid only for a group, which is a list
+ * and so cannot contain the field.
+ */
 export function checkMaxFailures(fields: Fields, path: string, kind: ElementKind | undefined, walk: Walk): void {
   if (fields['maxFailures'] === undefined || kind === undefined) return;
   if (kind === 'group') checkLeaves(fields, path, { walk, keys: ['maxFailures'] });

@@ -5,8 +5,8 @@ import { relationOf, type Reference } from './place-in-workflow.ts';
 const shownNames = 10;
 
 /**
- * Checks every reference to a step once the whole tree is known: the step must exist, and must have ended before its
- * result or state is read.
+ * Validates the references to named steps in a Workflow spec (`$result` and `when`), once the whole tree is known. The
+ * step must exist, and must be certain to have ended before its result or state is read.
  */
 export function checkReferences(walk: Walk): void {
   for (const reference of walk.references) {

@@ -1,3 +1,5 @@
+// Validates the fields that any element of a Workflow spec can have as a step, such as `name`, `when` and `dependsOn`,
+// and rejects them where they are not allowed.
 import { parseCondition } from '#core/expressions/condition.ts';
 import { checkLeaves, type At } from './check-fields.ts';
 import { stepFields } from './element.ts';
@@ -8,7 +10,7 @@ const stepKeys = Object.keys(stepFields);
 
 const elementOnlyKeys = [...stepKeys, 'link', 'linkError'];
 
-/** Refuses fields inside a `map` or `chord` that belong on the element around it. Returns the other fields. */
+/** Rejects fields inside a `map` or `chord` that belong on the enclosing element. Returns the other fields. */
 export function refuseStepFields(fields: Fields, path: string, walk: Walk): Fields {
   const kept = Object.entries(fields).filter(([key]) => !elementOnlyKeys.includes(key));
   if (kept.length === Object.keys(fields).length) return fields;
@@ -29,7 +31,7 @@ interface StepAt extends At {
 
 /**
  * Checks the fields that describe an element as a step: its name, its condition, and what its failure means.
- * `isSibling`: whether it is a member of a group or of a chord's header.
+ * `isSibling` says whether the element is a member of a group or of a chord's header.
  */
 export function checkStep(fields: Fields, path: string, at: StepAt, isSibling: boolean): void {
   const { walk } = at;
@@ -68,7 +70,7 @@ function checkWhen(text: string, path: string, { walk, spot, hasInput }: StepAt)
   for (const name of stepNames) walk.references.push({ name, path, spot });
 }
 
-/** For a task within a handler or `finally`. */
+/** Rejects the task fields that are not supported within a handler or `finally`. */
 export function refuseMemberFields(fields: Fields, path: string, walk: Walk): void {
   for (const key of Object.keys(dataFields))
     if (fields[key] !== undefined)

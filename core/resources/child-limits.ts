@@ -1,6 +1,8 @@
+// The schemas of the WorkerPool fields that limit how long a worker's child process or thread is reused:
+// `maxTasksPerChild` and `maxMemoryPerChild`, as in Celery. Replacing children contains memory leaks.
 import { z } from 'zod';
 
-/** After how much work a process or thread of a worker is replaced, against leaks. */
+/** The schema of `maxTasksPerChild`. */
 
 export const maxTasks = () => z.number().int().min(1).max(2_147_483_647);
 
@@ -19,12 +21,12 @@ export const maxMemory = () =>
 
 const kibibytes: Readonly<Record<string, number>> = { Ki: 1, Mi: 1024, Gi: 1024 ** 2 };
 
-/** The admission rules ensure that the text is a number with one of these units. */
+/** Converts a size such as `500Mi` to KiB. The CRD's validation ensures that it has one of these units. */
 export function kibibytesOf(size: string): number {
   return Number.parseInt(size, 10) * (kibibytes[size.slice(-2)] ?? 1);
 }
 
-/** The threads or processes of a TypeScript worker, and their limits. Those of a Celery worker stand in `celery`. */
+/** The fields for the threads or processes of a TypeScript worker. Those of a Celery worker are under `celery`. */
 export const threadLimits = {
   ownProcess: z
     .boolean()

@@ -1,3 +1,4 @@
+// The schemas of `status.conditions` and `status.observedGeneration`, which all of Arpeggio's resources share.
 import { z } from 'zod';
 import { timestamp } from './leaf.ts';
 

@@ -1,10 +1,12 @@
+// Builds a new Workflow that repeats an existing one from the start. The kubectl plugin and the dashboard use it to
+// resubmit a run.
 import { withoutTemplateCopy } from './templates/without-template-copy.ts';
 import type { Workflow } from './workflow.ts';
 
-/** What belongs to the old run, not to the new one. */
+/** Spec fields that control one particular run, and so are not copied. */
 const ofThatRun = new Set(['suspend', 'cancel', 'retryFailed', 'retryItems', 'noCache']);
 
-/** The metadata and spec of a new Workflow that runs the same from its beginning. Without a name it gets one like the old. */
+/** Returns the metadata and spec of the copy. Without `name`, its name is generated from that of the original. */
 export function copyOfRun({ metadata, spec }: Pick<Workflow, 'metadata' | 'spec'>, name?: string) {
   const { namespace, labels } = metadata;
   const called = name === undefined ? { generateName: `${stemOf(metadata.name)}-` } : { name };
@@ -15,16 +17,19 @@ export function copyOfRun({ metadata, spec }: Pick<Workflow, 'metadata' | 'spec'
   };
 }
 
-/** By these labels, tools know the objects that they manage. They delete others that have them and are in no manifest. */
+/**
+ * Labels by which GitOps and backup tools recognize the objects that they manage. They prune objects that have these
+ * labels and are in no manifest.
+ */
 const ofManagers =
   /^(app\.kubernetes\.io\/(instance|managed-by)$|argocd\.argoproj\.io\/|velero\.io\/|(kustomize|helm)\.toolkit\.fluxcd\.io\/)/;
 
-/** The labels of an object for a copy that no tool manages. */
+/** Returns the labels for a copy, without those that would make a tool treat it as its own. */
 export function labelsOfCopy(labels: Readonly<Record<string, string>>): Record<string, string> {
   return Object.fromEntries(Object.entries(labels).filter(([key]) => !ofManagers.test(key)));
 }
 
-/** The name without the letters that Kubernetes has put behind it. It uses no vowels, so `model-train` stays whole. */
+/** Strips the random suffix of `generateName`. Kubernetes uses no vowels in it, so `model-train` is left unchanged. */
 export function stemOf(name: string): string {
   return name.replace(/-[bcdfghjklmnpqrstvwxz2456789]{5}$/, '');
 }

@@ -1,3 +1,5 @@
+// The schema of a Workflow's `status.cost`: the seconds of worker slots and GPUs that the run used, in total and for
+// each step.
 import { z } from 'zod';
 import { costLimits } from '../cost/cost-limits.ts';
 import { count } from './leaf.ts';
@@ -25,7 +27,7 @@ const stepCostSchema = z.strictObject({
   ...useSchema.shape,
 });
 
-/** What a run has used of the pods of WorkerPools. */
+/** The pod time that a run has used in WorkerPools. */
 export const costSchema = z.strictObject({
   ...useSchema.shape,
   steps: z

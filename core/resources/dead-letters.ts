@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { positiveSpan } from './leaf.ts';
 
-/** How many dead letters a TaskQueue keeps, and for how long. */
+/** The schema of a TaskQueue's `deadLetters` field: which dead letters it retains, how many, and for how long. */
 export const deadLettersSchema = z
   .strictObject({
     keepFailed: z

@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import { count, timestamp } from './leaf.ts';
 
-/** What a WorkerPool with an accelerator shows of the time of its devices. */
+/**
+ * The schema of the status in which a WorkerPool with an accelerator reports the busy and idle time of its GPUs or
+ * other devices.
+ */
 export const deviceTimeSchema = z.strictObject({
   busySeconds: count().describe('Seconds in which a task ran, added up over all devices.'),
   idleSeconds: count().describe(

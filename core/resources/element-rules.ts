@@ -1,7 +1,8 @@
+// The CEL rules with which the API server validates the elements of a Workflow, such as "exactly one of task, chain,
+// group, chord and map". The operator repeats these checks, and makes further ones.
 import type { ValidationRule } from './crd/open-api-schema.ts';
 import { elementKinds } from './element.ts';
 
-/** The checks of elements that the API server does with CEL. The operator repeats them, and checks more. */
 
 const count = (keys: readonly string[]): string => keys.map((key) => `(has(self.${key}) ? 1 : 0)`).join(' + ');
 const any = (keys: readonly string[]): string => keys.map((key) => `has(self.${key})`).join(' || ');
@@ -46,7 +47,10 @@ export const elementRules: readonly ValidationRule[] = [exactlyOneRule(elementKi
 
 const awaitsTemplate = '(has(self.template) && !has(self.template.resolved))';
 
-/** The spec of a Workflow has no element until its template is copied into it. */
+/**
+ * The rules for the root element. A Workflow that references a template has none until the template is copied into its
+ * spec.
+ */
 export const rootRules: readonly ValidationRule[] = [
   {
     rule: `${awaitsTemplate} || ${count(elementKinds)} == 1`,

@@ -1,3 +1,5 @@
+// The types and the recursive zod schema of a canvas element (task, chain, group, chord or map) as it is written in a
+// Workflow's spec. The CRD and the operator's validation are both derived from them.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { elementName, taskName } from './leaf.ts';
@@ -22,7 +24,7 @@ export interface Element extends Partial<CachedSignature> {
   readonly dependsOn?: readonly string[];
   readonly chain?: readonly Element[];
   readonly group?: readonly Element[];
-  /** Only beside `group`. A chord and a map have theirs within. */
+  /** Only together with `group`. A chord and a map have it as a field of their own. */
   readonly maxFailures?: MaxFailures;
   readonly chord?: Chord;
   readonly map?: MapSpec;
@@ -43,8 +45,8 @@ export interface MapSpec extends Partial<Omit<CachedSignature, 'immutable'>> {
   /** The element to run for every item, instead of `task`. */
   readonly each?: Element;
   /**
-   * The items, written in the spec with the text of their numbers, or the result that has them. Without `over` and `range`, the items are the result of
-   * the previous step.
+   * The items: a list in the spec, whose numbers keep their source text, or a reference to the result that has them.
+   * Without `over` and `range`, the items are the result of the previous step.
    */
   readonly over?: readonly unknown[] | { readonly $result: string };
   /** A plain number `n` means `{ stop: n }`. */
@@ -95,7 +97,10 @@ export const stepFields = {
     ),
 } as const;
 
-/** Elements within a handler are checked by `parseWorkflowSpec` alone: the CRD has no room to unroll them. */
+/**
+ * Elements within a handler are validated only by `parseWorkflowSpec`, because unrolling them would make the CRD too
+ * large.
+ */
 const unchecked = z.record(z.string(), z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true }));
 const uncheckedList = (max: number, description: string) =>
   z.array(unchecked).max(max).exactOptional().describe(description);

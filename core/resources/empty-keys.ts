@@ -1,11 +1,13 @@
+// Removes keys whose value is null from a spec. Templates can leave such keys behind, and Kubernetes treats them as
+// absent.
 import { isRawNumber } from '#core/base/json-text.ts';
 
-/** Keys whose values are the author's own JSON, in which null has a meaning. */
+/** Keys whose values are the user's own JSON, in which null is significant. */
 export const payloadKeys: ReadonlySet<string> = new Set(['args', 'kwargs', 'over', 'parameters']);
 
 /**
- * Removes keys whose value is null, as templates can leave them behind: Kubernetes treats such a key as absent. Does
- * not change the arguments of tasks. Returns the same object when there is nothing to remove.
+ * Removes null keys recursively, except within the arguments of tasks. Returns the same object if there is nothing to
+ * remove.
  */
 export function withoutEmptyKeys<T>(value: T): T {
   return clean(value) as T;

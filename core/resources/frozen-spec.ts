@@ -1,9 +1,9 @@
 import { mutableSpecKeys } from './workflow.ts';
 
 /**
- * The CEL expression with which the API server freezes a Workflow's spec: except for the mutable keys, every key must
- * keep its value, and none may appear or disappear. It belongs to an admission policy, which compares without types and
- * therefore also covers the levels below the unrolled schema. A rule in the CRD would not see those.
+ * Builds the CEL expression that makes a Workflow's spec immutable: except for the mutable keys, every key must keep
+ * its value, and none may appear or disappear. It is used in an admission policy, which compares without types and so
+ * also covers the levels below the unrolled schema. A rule in the CRD would not see those.
  */
 export function buildFrozenSpecExpression(mutableKeys: readonly string[] = mutableSpecKeys): string {
   const mutable = `[${mutableKeys.map((key) => `'${key}'`).join(', ')}]`;

@@ -1,6 +1,9 @@
 type Entries = Readonly<Record<string, string>> | undefined;
 
-/** The tool that would make this object again if it were deleted, by the marks that Argo CD and Flux leave. */
+/**
+ * Returns the GitOps tool (Argo CD or Flux) that would recreate this object if it were deleted, judging by its labels
+ * and annotations. Returns undefined if there is none.
+ */
 export function remakerOf({
   labels,
   annotations,
@@ -9,7 +12,7 @@ export function remakerOf({
   readonly annotations?: Entries;
 }): string | undefined {
   const has = (name: string): boolean => (labels?.[name] ?? annotations?.[name]) !== undefined;
-  // A hook is made only by a sync that has another cause.
+  // A deleted hook does not trigger a sync, so it is recreated only by a sync that has another cause.
   if (has('argocd.argoproj.io/hook') || has('helm.sh/hook')) return undefined;
   if (has('argocd.argoproj.io/tracking-id') || has('argocd.argoproj.io/instance')) return 'Argo CD';
   return has('kustomize.toolkit.fluxcd.io/name') || has('helm.toolkit.fluxcd.io/name') ? 'Flux' : undefined;

@@ -1,3 +1,5 @@
+// The schema of the `keepLogs` field, which selects the task attempts whose logs are stored in Redis and so outlive
+// their pod.
 import { z } from 'zod';
 import { logKeepings } from '../logs/kept-log.ts';
 

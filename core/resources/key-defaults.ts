@@ -1,4 +1,4 @@
-// Defaults of `maxParked` and `unique`, for their schemas and for the rules that are made of them.
+// The defaults of a TaskQueue's `maxParked` and `unique` fields, shared by their schemas and by `key-rules-of.ts`.
 export const DEFAULT_PARKED = '192Mi';
-/** Without `maxDelay`, a call waits for so many times its `debounce` at most. */
+/** Without `maxDelay`, a call is delayed by at most this multiple of its `debounce`. */
 export const DEBOUNCES = 10;

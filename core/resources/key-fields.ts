@@ -1,4 +1,5 @@
-// The schemas of the fields `perKey`, `unique` and `maxParked` of a TaskQueue, and of what its status says about them.
+// The schemas of the TaskQueue fields for keyed queues, and of the related status fields: `perKey` (fairness and limits
+// for each key, such as a tenant), `unique` (deduplication of equal calls) and `maxParked`.
 import { z } from 'zod';
 import { keyPathShape } from '../traffic/key-rules.ts';
 import { DEBOUNCES, DEFAULT_PARKED } from './key-defaults.ts';

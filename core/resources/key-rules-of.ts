@@ -1,5 +1,5 @@
-// Translates `perKey` and `unique` of a TaskQueue into the rules that Redis stores. The dashboard's page loads this file,
-// so it imports only the types of the schemas.
+// Translates `perKey` and `unique` of a TaskQueue into the key rules that are stored in Redis, where scripts enforce
+// them. The dashboard's browser code loads this file, so it imports only the types of the schemas.
 import type { z } from 'zod';
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
@@ -17,10 +17,10 @@ export interface KeyedSpec {
   readonly maxParked?: string;
 }
 
-/** The rules by key of a TaskQueue. Undefined if it has none. */
+/** Returns the key rules of a TaskQueue, or undefined if it is not a keyed queue. */
 export function keyRulesOf({ perKey, unique = [], maxParked = DEFAULT_PARKED }: KeyedSpec): KeyRules | undefined {
   if (perKey === undefined && unique.length === 0) return undefined;
-  // Another order of the list must not sort the messages anew.
+  // Sorted, so that reordering the list in the spec does not cause the waiting messages to be re-sorted.
   const byTask = unique.toSorted((one, other) => (one.task < other.task ? -1 : 1));
   return {
     ...limitsOf(perKey),
@@ -29,7 +29,7 @@ export function keyRulesOf({ perKey, unique = [], maxParked = DEFAULT_PARKED }: 
   };
 }
 
-/** The alternative paths in the text of a `key`, in order. */
+/** Parses the alternative paths in a `key`, in order. */
 export function keyPathsOf(text: string): readonly KeyPath[] {
   return text.split(pathSeparator).map(parseKeyPath);
 }
@@ -39,7 +39,7 @@ function keyFieldsOf(text: string | undefined): Pick<KeyRules, 'key' | 'fallback
   return defined({ key, fallbackKeys: fallbackKeys.length > 0 ? fallbackKeys : undefined });
 }
 
-/** Options that are off are left out, because any change of the stored text sorts all waiting messages anew. */
+/** Options that are off are omitted, because any change of the stored rules re-sorts all waiting messages. */
 const flag = (isOn: boolean | undefined): true | undefined => (isOn === true ? true : undefined);
 
 function limitsOf(perKey: KeyedSpec['perKey']): Omit<KeyRules, 'unique' | 'parkedBytes'> {
@@ -52,7 +52,7 @@ function limitsOf(perKey: KeyedSpec['perKey']): Omit<KeyRules, 'unique' | 'parke
 function uniqueRuleOf(entry: z.output<typeof uniqueSchema>[number]): UniqueRule {
   const { key, keep, debounce = '', maxDelay = '', ignoreHeaders = [], includeScheduled } = entry;
   const debounceMs = parseDurationMs(debounce);
-  // Only ASCII letters are lowered, as Lua does with the names of a message's headers.
+  // Lowercase only ASCII letters, as Lua does with the header names of a message.
   const ignored = [
     ...new Set(ignoreHeaders.map((name) => name.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()))),
   ].toSorted();

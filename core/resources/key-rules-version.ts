@@ -1,4 +1,5 @@
-// Which options of `perKey` and `unique` a worker supports. Workers report the version in their lease.
+// The versions of the key rules, which say which options of `perKey` and `unique` a worker supports. Workers report
+// their version in their lease.
 import { needsCurrentWorkers, type KeyRules } from '../traffic/key-rules.ts';
 
 export const keyRulesVersions = {
@@ -9,7 +10,7 @@ export const keyRulesVersions = {
   current: 2,
 } as const;
 
-/** The lowest version with which a worker takes tasks from a queue with these rules. */
+/** Returns the lowest version that a worker needs to take tasks from a queue with these rules. */
 export function requiredKeyRulesVersion(rules: KeyRules | undefined): number {
   if (rules === undefined) return keyRulesVersions.none;
   return needsCurrentWorkers(rules) ? keyRulesVersions.current : keyRulesVersions.first;

@@ -1,4 +1,7 @@
-/** The reasons of a TaskQueue's condition `Ready` that concern `perKey` and `unique`. */
+/**
+ * The reasons of a TaskQueue's `Ready` condition that concern keyed queues (`perKey` and `unique`), each with its
+ * documentation.
+ */
 export const keyedQueueReasons = {
   KeyRulesNotKept:
     'The queue can be used, and has perKey or unique, which only workers of a WorkerPool keep. No pool serves it.',

@@ -1,8 +1,9 @@
+// The schema of a TaskQueue's `largeValues` field. Results above its threshold are stored in an object store or on a
+// volume instead of Redis, and are passed by reference.
 import { z } from 'zod';
 
 const sizeShape = /^[1-9][0-9]{0,5}(Ki|Mi)$/;
 
-/** Which results of a queue go to the value store of its connection. */
 export const largeValuesSchema = z
   .strictObject({
     above: z
@@ -17,7 +18,7 @@ export const largeValuesSchema = z
 
 const unitBytes: Readonly<Record<string, number>> = { Ki: 1024, Mi: 1024 ** 2 };
 
-/** The number of bytes above which a result goes to the value store. Undefined if none does. */
+/** Returns the size in bytes above which a result goes to the value store, or undefined if none does. */
 export function valuesAboveOf(largeValues: unknown): number | undefined {
   const { above } = (largeValues ?? {}) as { readonly above?: unknown };
   if (typeof above !== 'string' || !sizeShape.test(above)) return undefined;

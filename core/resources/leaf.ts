@@ -1,11 +1,9 @@
+// The zod schemas of scalar values that several resources share: names, durations, timestamps, quantities and counts.
+// Each has a length limit, which keeps CEL rules on it cheap, and a readable error message.
 import { z } from 'zod';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { isoOf, msOf } from '#core/base/iso-date.ts';
 
-/**
- * Schemas of small values that several resources share. Each has a length limit, which keeps CEL rules on it cheap, and
- * an error message in plain words.
- */
 
 const text = (wanted = 'must be text') => z.string(wanted);
 
@@ -20,8 +18,8 @@ const noElementName = 'is no name: letters, digits and _ only, and no digit at t
 const noTaskName = 'is no task name: it may not hold any of * ? [ ], or blanks at its ends';
 
 /**
- * The error message for each pattern. Names of objects are not included: in long lists the API server would reject
- * these rules as too expensive.
+ * The error message for each pattern. Object names are not included: in long lists the API server would reject their
+ * rules as too expensive.
  */
 export const shapesInWords: ReadonlyMap<string, string> = new Map([
   [`^${spanShape}$`, noSpan],
@@ -41,7 +39,7 @@ export const objectName = () =>
       'is no object name: small letters, digits, - and . only, with a letter or digit at both ends',
     );
 
-/** The name of a Celery task: without the special characters of globs, and with blanks only inside. */
+/** The name of a Celery task: no glob characters, and no leading or trailing spaces. */
 export const taskName = () =>
   text()
     .min(1, 'is empty; give the name of a task')
@@ -55,8 +53,9 @@ export const duration = () =>
     .regex(new RegExp(`^${spanShape}$`), noSpan);
 
 /**
- * The rule by which the API server refuses a duration of more than so many hours. CEL knows no days and cannot multiply
- * durations. So the text is read with days as hours and with days as next to nothing, and the difference is added 24 times.
+ * Builds the CEL rule that rejects a duration of more than `hours`. CEL has no unit for days and cannot multiply
+ * durations. So the text is parsed once with days as hours and once with days as nanoseconds, and the difference is
+ * added 24 times.
  */
 export function atMostHours(field: string, hours: number) {
   const [withHours, without] = ['h', 'ns'].map((unit) => `duration(self.replace('d', '${unit}'))`);
@@ -65,7 +64,7 @@ export function atMostHours(field: string, hours: number) {
 }
 
 /**
- * The longest duration that a spec may contain. The time of a run, counted in ticks of 32 bits, can be longer
+ * The longest duration that a spec may contain. The clock of a run, a 32-bit count of ticks, has a greater range
  * (`core/workflow/state/slots.ts`).
  */
 const longestSpanMs = 365 * 24 * 3_600_000;
@@ -83,8 +82,8 @@ export const positiveSpan = () => span().refine(lasts, 'must be longer than noth
 const noSuchMoment = 'is no moment that there is: look at its month, day, hour and minute';
 
 /**
- * Refuses dates and times that match the pattern but do not exist, such as the 31st of April or half past 25. Accepts
- * durations without a check.
+ * Rejects dates and times that match the pattern but do not exist, such as 31 April or 25:30. Accepts durations
+ * unchecked.
  */
 function isReal(text: string): boolean {
   const midnight = msOf(`${text.slice(0, 10)}T00:00:00Z`);
@@ -93,14 +92,14 @@ function isReal(text: string): boolean {
   return time && isoOf(midnight).startsWith(text.slice(0, 10));
 }
 
-/** A moment in RFC 3339 with an offset: `2027-01-31T08:00:00Z`. `msOf` in core/base/iso-date parses it. */
+/** An RFC 3339 timestamp with an offset: `2027-01-31T08:00:00Z`. `msOf` in core/base/iso-date parses it. */
 export const instant = () =>
   text(noInstant)
     .max(64, noInstant)
     .regex(new RegExp(`^${instantShape}$`), noInstant)
     .refine(isReal, noSuchMoment);
 
-/** A duration or a moment. */
+/** A duration or a timestamp. */
 export const spanOrInstant = () =>
   text(noSpanOrInstant)
     .max(64, noSpanOrInstant)

@@ -1,14 +1,12 @@
-/**
- * kubectl's client-side apply drops every key whose value is null. For most keys this changes nothing, but a task would
- * be called without one of its arguments. The original object is still in an annotation, as JSON, so the rules below
- * look there.
- */
+// Builds CEL expressions for admission policies that detect null arguments lost by `kubectl apply`. Client-side apply
+// drops every key whose value is null, so a task would be called without that argument. The expressions search the
+// last-applied-configuration annotation, which still has the original JSON.
 
 const key = `'kubectl.kubernetes.io/last-applied-configuration'`;
 const annotation = `object.metadata.annotations[${key}]`;
 /**
  * The API server limits the cost of an expression, so a longer annotation is not searched. If it contains any null, an
- * argument counts as dropped.
+ * argument is assumed to have been dropped.
  */
 const longest = 200_000;
 
@@ -22,7 +20,7 @@ const closed = (depth: number): string => `${open}(${part}${depth === 0 ? '' : `
 const nullWithin = (keys: string): string => `"(${keys})":${open}(${part}|${closed(2)}|${open})*:null`;
 export const lostNullPattern = nullWithin('args|kwargs|over');
 
-/** The same for the values of parameters, which stand under this key. */
+/** Like `buildKeptArgumentsExpression`, for the values of template parameters, which are under `valuesKey`. */
 export function buildKeptValuesExpression(valuesKey: 'parameters' | 'default'): string {
   const lacksKey = `has(object.metadata.annotations) && ${key} in object.metadata.annotations && !${annotation}.contains('"${valuesKey}":')`;
   return `(${lacksKey}) || ${buildKeptArgumentsExpression(nullWithin(valuesKey))}`;
@@ -40,8 +38,8 @@ export function buildKeptArgumentsExpression(pattern = lostNullPattern): string 
 }
 
 /**
- * The CEL expression that is true when `kubectl apply` sends the same spec as the last time. kubectl then adds keys
- * with the value null in lists, which it dropped the first time, and a plain comparison would report a change.
+ * The CEL expression that is true when `kubectl apply` sends the same spec as the last time. kubectl then restores the
+ * null keys in lists that it dropped the first time, and a plain comparison would report a change.
  */
 export function buildSameFileExpression(): string {
   const before = `oldObject.metadata.annotations[${key}]`;

@@ -1,3 +1,5 @@
+// The schemas of the fields of a `map` element in a Workflow's spec. A map runs a task for every item of a list or of a
+// range.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { taskName } from './leaf.ts';

@@ -1,7 +1,8 @@
+// The schema and the arithmetic of `maxFailures`: how many members of a group, chord or map may fail before it aborts.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 
-/** How many members may fail: a count, or a share such as `2%`. A map may count items: `100 items`, `2% of items`. */
+/** A count, or a percentage such as `2%`. A map may count items instead of members: `100 items`, `2% of items`. */
 export type MaxFailures = number | string;
 
 const share = '(100|\\d\\d?(\\.\\d{1,3})?)%';
@@ -31,21 +32,21 @@ export const mapFailuresSchema = () =>
     .meta({ 'x-kubernetes-int-or-string': true, pattern: mapShape, minimum: 0 })
     .exactOptional();
 
-/** Whether each item of a failed chunk or batch counts. */
+/** Whether the limit counts each item of a failed chunk or batch. */
 export function countsItems(maxFailures: MaxFailures | undefined): boolean {
   return typeof maxFailures === 'string' && maxFailures.includes('item');
 }
 
-/** The description of the field, for the members that it counts. */
+/** Builds the CRD description of the field. `members` names what it counts. */
 export function maxFailuresText(members: string, kind: string): string {
   return `How many ${members} may fail: a count, or a share such as 2%. Each of them gives null. With one more, nothing more is sent, running tasks are stopped, and the ${kind} fails with TooManyFailures. Without this field, all run, and one failure fails the ${kind}.`;
 }
 
-/** How many of so many members, or items, may fail. A share is rounded down. */
+/** Returns how many of `members` (members or items) may fail. A percentage is rounded down. */
 export function allowedFailures(maxFailures: MaxFailures, members: number): number {
   if (typeof maxFailures === 'number') return maxFailures;
   if (!maxFailures.includes('%')) return Number.parseInt(maxFailures, 10);
-  // Whole numbers, because 0.7 * 1000 / 100 is less than 7 in floating point.
+  // Use integers, because 0.7 * 1000 / 100 is less than 7 in floating point.
   const thousandths = Math.round(Number.parseFloat(maxFailures) * 1_000);
   return Math.floor((thousandths * members) / 100_000);
 }

@@ -1,11 +1,14 @@
-/** `{$result: name}` stands for the result of the step of that name, and `{$result: name.key}` for a field of it. */
+// Finds and parses `{$result: name}` references, with which a Workflow passes the result of a named step to the
+// arguments of a later task, or to a map as its items.
+
+/** `{$result: name}` refers to the result of the step with that name, and `{$result: name.key}` to a field of it. */
 export const namedResultKey = '$result';
 
 type Holder = Readonly<Record<string, unknown>>;
 
 /**
- * Finds all objects with this key, anywhere in the value. Not recursive, because arguments may be nested deeper than
- * the stack allows.
+ * Finds all objects with a `$result` key, anywhere in the value. Iterative, because deeply nested arguments would
+ * overflow the stack.
  */
 export function findNamedResults(value: unknown): Holder[] {
   const found: Holder[] = [];
@@ -22,26 +25,28 @@ function isHolder(value: unknown): value is Holder {
   return typeof value === 'object' && value !== null;
 }
 
-/** The step's name in such an object; undefined when the object contains anything else. */
+/**
+ * Returns the value of `$result` in such an object, or undefined if it is not a string or the object has other keys.
+ */
 export function nameOfResult(holder: Holder): string | undefined {
   const name = holder[namedResultKey];
   return typeof name === 'string' && Object.keys(holder).length === 1 ? name : undefined;
 }
 
-/** What a `$result` names. */
+/** A parsed `$result` reference. */
 export interface ResultReference {
   readonly name: string;
   /** The keys that lead to a field of the result, the outermost first. Never empty. */
   readonly field?: readonly string[];
 }
 
-/** The name of a step has no dot, so the first one ends it. */
+/** Splits a reference at its dots. A step name contains no dot, so the first one ends it. */
 export function resultReferenceOf(text: string): ResultReference {
   const [name = '', ...field] = text.split('.');
   return field.length === 0 ? { name } : { name, field };
 }
 
-/** Whether the `over` of a map names a result, and is no list of items. */
+/** Whether the `over` of a map is a `$result` reference rather than a list of items. */
 export function isNamedResult(value: unknown): value is { readonly $result: string } {
   return isHolder(value) && nameOfResult(value) !== undefined;
 }

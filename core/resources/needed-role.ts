@@ -1,6 +1,8 @@
+// Adds a hint to an RBAC "forbidden" error: which of the roles view, edit and admin grants the missing permission. The
+// kubectl plugin and the dashboard show it to users.
 import { userRoles } from './user-roles.ts';
 
-/** The rights of Kubernetes' own roles that the plugin and the dashboard use. */
+/** The permissions of Kubernetes' built-in roles that the plugin and the dashboard use. */
 const builtInRoles: typeof userRoles = [
   ...['pods', 'pods/log', 'events', 'services'].map((resource) => ['view', resource, 'get list watch'] as const),
   ['edit', 'pods', 'create delete'],
@@ -8,21 +10,24 @@ const builtInRoles: typeof userRoles = [
   ['edit', 'secrets', 'get list'],
 ];
 
-/** How the API server refuses a right. The data API puts the verb last. */
+/** The formats of a "forbidden" message. The first is the API server's; the data API puts the verb last. */
 const refusals = [
   /cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)"(?: in the namespace "(?<namespace>[^"]+)")?/,
   /^resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)"(?: in the namespace "(?<namespace>[^"]+)")?.* cannot (?<verb>\w+) it$/,
 ];
 
-/** The least of view, edit and admin that has a right in a namespace. Undefined if none is known to have it. */
+/**
+ * Returns the least privileged of view, edit and admin that has a permission in a namespace, or undefined if none is
+ * known to have it.
+ */
 export function roleFor(verb: string, resource: string, group = 'arpeggio.dev'): string | undefined {
   const roles = group.endsWith('arpeggio.dev') ? userRoles : builtInRoles;
   return roles.find(([, each, verbs]) => each === resource && verbs.split(' ').includes(verb))?.[0];
 }
 
 /**
- * A refusal of the cluster, followed by the role that has the missing right. Other refusals, such as that of a quota or an
- * admission policy, stay as they are: no role helps against them.
+ * Appends the role that has the missing permission to an error message. Other rejections, such as those of a quota or
+ * an admission policy, are returned unchanged, because no role helps against them.
  */
 export function withNeededRole(refusal: string): string {
   const {

@@ -1,10 +1,13 @@
-/** The metadata of an object that we read. Fields that the API server sets are present on every object read from it. */
+/**
+ * The parts of a Kubernetes object's `metadata` that Arpeggio reads. Fields that the API server sets are present on
+ * every object read from it.
+ */
 export interface ObjectMetadata {
   readonly name: string;
   readonly namespace: string;
   readonly uid: string;
   readonly resourceVersion: string;
-  /** The API server raises it when spec changes, never when status changes. */
+  /** The API server increments it when spec changes, never when status changes. */
   readonly generation: number;
   /** RFC 3339. */
   readonly creationTimestamp: string;

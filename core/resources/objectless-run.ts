@@ -1,26 +1,37 @@
+// The stored form of a CanvasRun: the run of a canvas that a Celery client sent, which lives in Redis and has no
+// Workflow object in Kubernetes. A CanvasRun can later be promoted, which creates its Workflow.
 import type { Workflow } from './workflow.ts';
 
 /**
- * A run without an object: a Workflow that is kept in Redis, and that the API server does not know. It is stored as
- * JSON, and other versions read it: add fields, but never change their meaning.
+ * A CanvasRun has the fields of a Workflow, and `objectless` in addition. It is stored as JSON, which other versions
+ * also read: add fields, but never change their meaning.
  */
 export interface ObjectlessRun extends Workflow {
   readonly objectless: {
-    /** The connection whose Redis of results keeps it. */
+    /** The connection whose results Redis stores the run. */
     readonly connection: string;
-    /** Warnings about its canvas. They become events when it gets its Workflow. */
+    /** Warnings about its canvas. They become Events when the run is promoted. */
     readonly notes: readonly string[];
-    /** The length of the message in which its canvas came. */
+    /** The size of the message in which the client sent the canvas. */
     readonly bytes?: number;
-    /** It gets its Workflow when its tasks have run for so long. */
+    /** The run is promoted once its tasks have run for this long. */
     readonly workflowAfterMs?: number;
-    /** It is to get its Workflow. */
+    /** Whether promotion has been requested. */
     readonly isWanted?: boolean;
-    /** It was promised a Workflow, and gets that when its queue has a place for one or when it has ended. */
+    /**
+     * Whether the run was promised a Workflow. It is promoted when its queue has capacity for one, or when it has
+     * ended.
+     */
     readonly isOwed?: boolean;
-    /** The `status.rev` of an end that its client was told before the run came back for its Workflow. */
+    /**
+     * The `status.rev` of an outcome that was already reported to the client before the run was reloaded for its
+     * promotion.
+     */
     readonly toldRev?: number | undefined;
-    /** Never stored: marks a run that the engine does not have, whose status a reader has made from its record. */
+    /**
+     * Never stored. Marks a worker-driven run, which the engine does not hold, and whose status a reader derived from
+     * its record.
+     */
     readonly isSmall?: true;
   };
 }
@@ -29,7 +40,7 @@ export function isObjectless(workflow: Workflow): workflow is ObjectlessRun {
   return 'objectless' in workflow;
 }
 
-/** An annotation of a Workflow that the operator made for such a run: `<connection>/<UID of the run>`. */
+/** The annotation on a Workflow that the operator created by promoting a CanvasRun: `<connection>/<UID of the run>`. */
 export const objectlessAnnotation = 'arpeggio.dev/objectless-run';
 
 export interface ObjectlessOrigin {
@@ -37,7 +48,10 @@ export interface ObjectlessOrigin {
   readonly uid: string;
 }
 
-/** What the annotation says. Anybody may have written it: only `status.runUid` shows that the run is the Workflow's. */
+/**
+ * Parses the promotion annotation. Anybody may have written it: only `status.runUid` proves that the run belongs to the
+ * Workflow.
+ */
 export function objectlessOriginOf({ metadata }: Pick<Workflow, 'metadata'>): ObjectlessOrigin | undefined {
   const [connection, uid] = metadata.annotations?.[objectlessAnnotation]?.split('/') ?? [];
   return connection === undefined || uid === undefined ? undefined : { connection, uid };

@@ -1,3 +1,5 @@
+// Validates the whole tree of a Workflow's spec, and reports each problem with its path. The API server checks only two
+// levels of nesting, so a spec must pass here before it is compiled into a plan.
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { checkBinaryResults } from './check-binary.ts';
@@ -30,17 +32,17 @@ const elementKeys = Object.keys(elementSchema.shape);
 const runKeys = Object.keys(runFields);
 const rootKeys = [...elementKeys.filter((key) => !Object.hasOwn(stepFields, key)), ...runKeys];
 const runLeafKeys = runKeys.filter((key) => key !== 'finally');
-// `refuseMemberFields` says more about these fields than that they are unknown.
+// `memberFieldNames` count as known here, because `refuseMemberFields` has a better message for them than "unknown
+// field".
 const handlerKeys = [...Object.keys(handlerSchema.shape), ...memberFieldNames];
 const signatureKeys = [...Object.keys(signatureSchema.shape), ...memberFieldNames];
 
 /**
- * Checks a Workflow's spec, as parsed from JSON. The API server has checked only two levels, so this function checks
- * everything: known keys, exactly one kind for each element, the schemas of the fields, 16 levels, 250,000 members,
- * conditions, and that every step referred to has ended by then.
+ * Checks a spec, as parsed from JSON: known keys, exactly one kind for each element, the schemas of the fields, at most
+ * 16 levels and 250,000 members, conditions, and that every referenced step has ended before it is read.
  *
- * Returns the value itself and not a copy, unless it contains keys with the value null, so numbers keep their text. The
- * walk over the tree is written by hand, and only the fields use zod schemas: this gives better error messages, and
+ * Returns the value itself and not a copy, unless it contains keys with the value null, so numbers keep their source
+ * text. The tree traversal is hand-written, and only the fields use zod schemas: this gives better error messages, and
  * checks 10,000 members in a few milliseconds.
  */
 export function parseWorkflowSpec(value: unknown): Result<WorkflowSpec, readonly SpecProblem[]> {
@@ -68,7 +70,7 @@ interface Place {
   readonly hasInput: boolean;
 }
 
-/** Refuses fields that describe a step among others. They have no meaning at the root, which is the whole run. */
+/** Rejects the fields that describe a step among others. They have no meaning at the root, which is the whole run. */
 function checkRoot(fields: Fields, walk: Walk): void {
   const { name: _, when: __, onFailure: ___, dependsOn, ...known } = fields;
   if (dependsOn !== undefined) refuse(walk, 'spec.dependsOn', misplacedDependsOn);
@@ -191,7 +193,10 @@ function checkMapElement(value: unknown, path: string, place: Place): void {
   if (items !== undefined && items > 1) countMembers((items - 1) * (walk.members - had), path, walk);
 }
 
-/** A handler runs again in each round, and its map keeps the members that it had. */
+/**
+ * Rejects a `$result` as the items of a map in a handler. A handler runs again in each round, but its map keeps the
+ * members that it had.
+ */
 function refuseNamedListInHandler({ over }: Fields, path: string, { walk, isInHandler }: Place): void {
   if (isInHandler && isNamedResult(over))
     refuse(walk, `${path}.over`, 'must be a list within link and linkError; give the result to a task in args');
@@ -234,7 +239,7 @@ function checkHandlers(value: unknown, path: string, place: Place): void {
   const { walk } = place;
   for (const [index, item] of asList(value, path, { walk, max: handlersMax }).entries()) {
     const fields = asFields(item, `${path}[${index}]`, walk);
-    // A handler is no level of its own: an element on the last level may have handlers.
+    // A handler does not count as a nesting level, so that an element on the last level may have handlers.
     const spot = { ...spotWithin(place.spot, handlerOrder), depth: place.spot.depth + Number(place.isInHandler) };
     if (fields !== undefined) checkElement(fields, `${path}[${index}]`, { ...place, spot, isInHandler: true });
   }

@@ -1,6 +1,9 @@
+// The position of an element in the tree of a Workflow's spec, and the happens-before relation between positions.
+// Validation uses it to prove that a step has ended before another one reads its result or state.
+
 /**
- * A position in the tree of a workflow that allows comparisons in time. Of two children of one parent, the one with the
- * lower order has certainly ended before the other one begins. With an equal order, only `parents` tell.
+ * Of two children of one parent, the one with the lower `order` is certain to end before the other begins. If their
+ * order is equal, only `parents` can order them.
  */
 export interface Spot {
   /** Absent for the run itself. */
@@ -10,9 +13,9 @@ export interface Spot {
   readonly order: number;
   /** Whether this is the `each` of a map. */
   readonly isEach: boolean;
-  /** The children of the same parent that it waits for by `dependsOn`. Set once all of them are known. */
+  /** The siblings that this element waits for by `dependsOn`. Set once all siblings are known. */
   parents?: readonly Spot[];
-  /** The last search along `parents` that came here. */
+  /** The visited marker of `waitsFor`: the last search that reached this position. */
   seenBy?: object;
 }
 
@@ -33,10 +36,13 @@ export function spotWithin(parent: Spot, order: number, isEach = false): Spot {
 }
 
 /**
- * Whether `step` has certainly ended when `later` begins. That is so when `step` comes first in a chain, when it is in
- * the header of a chord and `later` in the body, when `later` waits for it by `dependsOn`, and when `later` is a handler of `step`, of an element around it, or
- * of the run. `InMap` means that `step` has ended but has one result for every item of a map, and `later` is outside
- * that map.
+ * Whether `step` is certain to have ended when `later` begins. That is the case when:
+ * - `step` comes first in a chain,
+ * - `step` is in the header of a chord and `later` in the body,
+ * - `later` waits for `step` by `dependsOn`, or
+ * - `later` is a handler of `step`, of an enclosing element, or of the run.
+ *
+ * `InMap` means that `step` has ended but has one result for every item of a map, and `later` is outside that map.
  */
 export function relationOf(step: Spot, later: Spot): 'Before' | 'InMap' | 'Uncertain' {
   const towardsLater = childrenTowards(later);
@@ -59,7 +65,10 @@ function isBefore(child: Spot | undefined, later: Spot | undefined): boolean {
   return later.order > child.order || waitsFor(later, child);
 }
 
-/** Whether a member waits for another one, directly or through others. Thousands may ask, so it allocates little. */
+/**
+ * Whether a member depends on another one, directly or transitively. It may be called thousands of times, so it
+ * allocates little.
+ */
 function waitsFor(later: Spot, member: Spot): boolean {
   const search = {};
   const left = [later];

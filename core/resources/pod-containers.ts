@@ -1,9 +1,10 @@
+// The schemas of the container settings in a WorkerPool's spec: resources, environment variables and user ID of the
+// worker, and its sidecars and init containers.
 import { z } from 'zod';
 import { objectName, quantity } from './leaf.ts';
 import { environmentSourcesSchema } from './pod-volumes.ts';
 import { fieldReferenceSchema } from './pod-volume-sources.ts';
 
-/** What a WorkerPool can say about the containers of its pods. */
 
 const quantities = () => z.record(z.string().min(1).max(317), quantity()).meta({ maxProperties: 32 });
 

@@ -1,7 +1,8 @@
+// The schemas of the scheduling settings in a WorkerPool's spec: affinity, topology spread and resource claims, with
+// the same field names as in a PodSpec. Rules about other pods can match only pods in the pool's namespace.
 import { z } from 'zod';
 import { objectName } from './leaf.ts';
 
-/** Where the pods of a WorkerPool go, in Kubernetes' own words. Rules about other pods see only the pool's namespace. */
 
 export const labelKey = () => z.string().min(1).max(317);
 export const labelValue = () => z.string().max(63);

@@ -1,8 +1,9 @@
+// The schemas of `ports` and `livenessProbe` in a WorkerPool's spec, which are written as in a Deployment. Fields that
+// would give access to the node, such as `hostPort`, are left out.
 import { z } from 'zod';
 
-/** The ports and the liveness probe of a pool's workers, written as in a Deployment. Nothing here reaches the node. */
 
-/** Where a TypeScript worker answers the kubelet. */
+/** The port on which a TypeScript worker serves the kubelet's probes. */
 export const healthPort = { name: 'health', containerPort: 8080 } as const;
 
 const portNumber = () => z.number().int().min(1).max(65_535);
@@ -107,7 +108,10 @@ export const livenessProbeSchema = z
     ],
   });
 
-/** The kubelet would never run a probe whose port it cannot find, and says so only in an event. */
+/**
+ * Requires that a named probe port exists. The kubelet would never run the probe otherwise, and would report that only
+ * in an Event.
+ */
 function namedPortRule(way: string): { readonly rule: string; readonly message: string } {
   const port = `self.livenessProbe.${way}.port`;
   const isNamed = `has(self.livenessProbe) && has(self.livenessProbe.${way}) && type(${port}) == string`;
@@ -118,7 +122,7 @@ function namedPortRule(way: string): { readonly rule: string; readonly message: 
   };
 }
 
-/** Rules for the whole spec of a pool. */
+/** CEL rules over the whole spec of a pool. */
 export const portRules = [
   {
     rule: `self.runtime == 'Celery' || !has(self.ports) || self.ports.all(each, each.name != '${healthPort.name}' && (each.containerPort != ${healthPort.containerPort} || each.protocol != 'TCP'))`,

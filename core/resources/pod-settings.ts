@@ -1,3 +1,6 @@
+// The schemas of the pod settings in a WorkerPool's spec, such as image, GPUs, tolerations and volumes. This is an
+// allow-list, never a PodSpec or a patch: whatever a user sets here, the pods meet the Pod Security level `restricted`
+// and use only objects in their own namespace.
 import { z } from 'zod';
 import { quantity, objectName } from './leaf.ts';
 import { containerSettings, sideContainersSchema } from './pod-containers.ts';
@@ -5,10 +8,6 @@ import { labelKey, labelValue, placementSettings } from './pod-placement.ts';
 import { livenessProbeSchema, portsSchema } from './pod-ports-and-probe.ts';
 import { environmentSourcesSchema, volumesSchema } from './pod-volumes.ts';
 
-/**
- * The settings that a WorkerPool can make for its pods. This is an allow-list and never a PodSpec or a patch: with
- * every field here, the pods meet the Pod Security level `restricted` and use only what is in their own namespace.
- */
 
 const acceleratorSchema = z.strictObject({
   resource: z

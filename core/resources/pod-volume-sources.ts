@@ -1,7 +1,8 @@
+// The schemas of the volume sources that a WorkerPool may mount, such as a PersistentVolumeClaim, a ConfigMap or a
+// Secret. They are a subset of the sources in a PodSpec.
 import { z } from 'zod';
 import { objectName, quantity } from './leaf.ts';
 
-/** Where the files of a worker's volume come from. */
 
 const filesSchema = z
   .array(

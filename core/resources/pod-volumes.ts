@@ -1,8 +1,9 @@
+// The schemas of `volumes` and `envFrom` in a WorkerPool's spec. They accept only the volume types that the Pod
+// Security level `restricted` allows, from the namespace of the pool.
 import { z } from 'zod';
 import { objectName } from './leaf.ts';
 import { optional, volumeSources as sources } from './pod-volume-sources.ts';
 
-/** Volumes of worker pods: only kinds that Pod Security `restricted` allows, from the namespace of the pool. */
 
 const sourceNames = Object.keys(sources);
 

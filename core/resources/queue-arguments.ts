@@ -1,3 +1,5 @@
+// The schema of the TaskQueue field with the optional `x-` arguments that the operator passes to RabbitMQ when it
+// declares the queue.
 import { z } from 'zod';
 
 const name = () => z.string().max(255);
@@ -5,7 +7,10 @@ const amount = (least = 0) => z.int().min(least);
 const ownField = (field: string) => `has a field of its own: write ${field} in spec`;
 const isRefused = (): boolean => false;
 
-/** The arguments that RabbitMQ compares have their types here, so that a mistake is refused at once. */
+/**
+ * The arguments that RabbitMQ compares when a queue is redeclared. They are typed here, so that a mistake is rejected
+ * at once.
+ */
 const knownArguments = z.object({
   'x-dead-letter-exchange': name()
     .exactOptional()
@@ -38,7 +43,7 @@ const knownArguments = z.object({
     .describe('Refused: write maxPriority.'),
 });
 
-/** The arguments with which a queue of RabbitMQ is declared, under RabbitMQ's own names. */
+/** The arguments with which a RabbitMQ queue is declared, under RabbitMQ's own names. */
 export const queueArgumentsSchema = knownArguments
   .catchall(z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true }))
   .meta({

@@ -1,3 +1,5 @@
+// The schema of a TaskQueue's `canvases` field. With it, the queue accepts canvases that Celery clients send. It limits
+// how many run at once, and says who drives them and when they get a Workflow.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { span } from './leaf.ts';

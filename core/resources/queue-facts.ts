@@ -1,6 +1,6 @@
 import type { MessagesKeptReason } from './reasons.ts';
 
-/** What a broker tells its administrators about a queue. */
+/** What a broker's management API reports about a queue, beyond its length. */
 export interface QueueFacts {
   /** Set if the queue's settings drop waiting messages. */
   readonly loss: QueueLoss | undefined;
@@ -10,6 +10,6 @@ export interface QueueFacts {
 
 export interface QueueLoss {
   readonly reason: MessagesKeptReason;
-  /** Continues a sentence that begins with the queue's name: what is dropped, by which setting, and the way out. */
+  /** The rest of a sentence that begins with the queue's name: what is dropped, by which setting, and how to fix it. */
   readonly says: string;
 }

@@ -1,13 +1,15 @@
+// Validates the name that a queue has in the broker.
 import { z } from 'zod';
 
 /**
- * Commas separate the queues of a worker, and a `-` at the front would begin one of its options. Kubernetes expands `$`
- * in a pod's variables. `*` and `?` are wildcards. Scripts in Redis find the name in JSON by its quotes.
+ * The characters that a name must not contain. Commas separate the queues of a worker, and a leading `-` would begin
+ * one of its options. Kubernetes expands `$` in a pod's variables. `*` and `?` are wildcards. Lua scripts find the name
+ * in JSON by its quotes.
  */
 const refused = String.raw`\x00-\x20\x7f,*?$"\\`;
 const shape = new RegExp(`^[^${refused}-]( *[^${refused}])*$`);
 
-/** On Redis a queue is a key, beside those of Arpeggio and kombu. */
+/** On Redis a queue is a key, so its name must not collide with the keys of Arpeggio and kombu. */
 const ownKey = /^(arp|unacked|unacked_index|unacked_mutex):/;
 const isOwnKey =
   'may not begin like the keys of the workers (arp:, unacked:, unacked_index:, unacked_mutex:); choose another';

@@ -1,8 +1,9 @@
 import { keyedQueueReasons } from './keyed-queue-reasons.ts';
 
 /**
- * Every reason that a condition can have, with its explanation for users. Scripts compare reasons, so a released reason
- * never changes its meaning. The reference page of the documentation is generated from these sentences.
+ * The reasons of the conditions and Events of Arpeggio's resources, each with its explanation for users. Scripts
+ * compare reasons, so a released reason never changes its meaning. The reference documentation is generated from these
+ * sentences.
  */
 
 /** Reasons of a Workflow's condition Succeeded, shown as STATE. */
@@ -217,7 +218,10 @@ export const podsSchedulableReasons = {
   SchedulingGated: 'Kueue or another program holds a pod back before it may look for a node; the message names it.',
 } as const;
 
-/** Reasons of the condition SettingsSafe of a WorkerPool with runtime Celery, as its workers tell their settings. */
+/**
+ * Reasons of the condition SettingsSafe of a WorkerPool with runtime Celery, based on the settings that its workers
+ * report.
+ */
 export const settingsSafeReasons = {
   AllSafe: 'No setting of the Celery app loses, doubles or hides work.',
   ResultsElsewhere: 'The workers store results elsewhere than the connection says.',

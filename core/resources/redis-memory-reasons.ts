@@ -1,4 +1,7 @@
-/** Reasons of a TaskQueue's condition RedisMemoryAvailable. With two servers, the one that is worse off gives the reason. */
+/**
+ * The reasons of a TaskQueue's condition RedisMemoryAvailable, each with its documentation. If the connection has two
+ * Redis servers, the one in the worse state determines the reason.
+ */
 export const redisMemoryReasons = {
   MemoryAvailable: 'Each Redis of the connection uses less than 80 % of its maxmemory.',
   RedisNearlyFull:

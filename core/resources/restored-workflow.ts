@@ -1,34 +1,45 @@
+// Detects a Workflow that was restored from a backup, so that it does not run a second time. A backup keeps
+// annotations, but drops UID and status. The operator therefore marks each Workflow that has run with an annotation,
+// and a marker with another UID reveals a restore.
 import { msOf } from '#core/base/iso-date.ts';
 import type { Workflow } from './workflow.ts';
 
 /**
- * A backup keeps annotations, and drops UID and status. So the operator notes here that a Workflow has run: its name,
- * its UID, and how it ended. A file that somebody applies again has no such note, and runs.
+ * The marker: the Workflow's name, its UID, and how it ended. A manifest that is applied again has no marker, and runs.
  */
 export const ranAnnotation = 'arpeggio.dev/ran';
 
-/** Velero puts it on everything that it restores, also on a Workflow that was saved before it got its note. */
+/**
+ * Velero puts this label on everything that it restores, including a Workflow that was backed up before it got its
+ * marker.
+ */
 export const restoreLabel = 'velero.io/restore-name';
 
-/** A shorter run gets only the note of its end, which saves a write. */
+/** A run that is shorter than this is marked only at its end, which saves a write. */
 const noteRunningAfterMs = 10_000;
-/** The note does not compete with the last status, and a Workflow that is deleted at once needs none. */
+/**
+ * Delays the final marker, so that it does not compete with the last status write. A Workflow that is deleted at once
+ * needs none.
+ */
 const noteEndAfterMs = 5_000;
 
 const unended = 'Running';
 
-/** The note that a Workflow should have now. */
+/** Returns the marker that a Workflow should have now. */
 export function ranNoteOf({ metadata: { name, uid }, status }: Workflow): string {
   return `${name} ${uid} ${status?.finishedAt === undefined ? unended : (status.state ?? unended)}`;
 }
 
-/** From when on that note is due, in milliseconds since 1970. */
+/** Returns when that marker should be written, in epoch milliseconds. */
 export function ranNoteDueAtMs({ metadata, status }: Workflow): number {
   if (status?.finishedAt === undefined) return msOf(metadata.creationTimestamp) + noteRunningAfterMs;
   return msOf(status.finishedAt) + noteEndAfterMs;
 }
 
-/** For a Workflow that came back from a backup: how it stood there. Undefined for any other. */
+/**
+ * Returns the state that a restored Workflow had in the backup, which is empty if unknown. Returns undefined if the
+ * Workflow was not restored.
+ */
 export function restoredState({ metadata, status }: Workflow): string | undefined {
   if (status?.home !== undefined) return undefined;
   const note = metadata.annotations?.[ranAnnotation];
@@ -36,7 +47,7 @@ export function restoredState({ metadata, status }: Workflow): string | undefine
   return metadata.labels?.[restoreLabel] === undefined ? undefined : '';
 }
 
-/** A copy under another name is a new Workflow. */
+/** Returns the state in a marker that reveals a restore. A copy under another name counts as a new Workflow. */
 function stateIn(note: string, metadata: Workflow['metadata']): string | undefined {
   const [name, uid, state = ''] = note.split(' ');
   return name === metadata.name && uid !== metadata.uid ? state : undefined;

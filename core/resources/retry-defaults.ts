@@ -1,4 +1,7 @@
-/** The defaults of `retry`. They are applied when the plan is made, and never written into a stored spec. */
+/**
+ * The defaults of a task's `retry` policy. They are applied when the plan is compiled, and never written into a stored
+ * spec.
+ */
 export const retryDefaults = {
   maxRetries: 3,
   backoffMs: 1_000,

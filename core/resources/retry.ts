@@ -1,3 +1,4 @@
+// The schemas of the `retry` policy of a task: how often it is retried, with what backoff, and after which errors.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { objectName, positiveSpan, span } from './leaf.ts';
@@ -8,7 +9,10 @@ const exceptionName = () =>
     .max(255, 'is longer than 255 characters')
     .regex(/^[A-Za-z_][A-Za-z0-9_.]*$/, 'is no name of an exception: letters, digits, _ and . only');
 
-/** What to do after a task has failed. The schema has no `default`, for the reason given at `retryDefaults`. */
+/**
+ * The policy of a task in a Workflow. The schema has no `default`, because `retryDefaults` are never written into a
+ * stored spec.
+ */
 export const retrySchema = z.strictObject(
   {
     maxRetries: z
@@ -29,7 +33,7 @@ export const retrySchema = z.strictObject(
       .describe(
         'Whether each wait is shortened at random by up to half, so that many retries do not start together. The default is true.',
       ),
-    // Not named `on`: YAML 1.1, which kubectl reads, takes that word for true.
+    // Not named `on`, because YAML 1.1, which kubectl reads, parses that word as true.
     for: z
       .array(exceptionName(), 'must be a list of names')
       .min(1, 'is empty; leave it out to retry after every exception')
@@ -61,10 +65,14 @@ export const retrySchema = z.strictObject(
   'must be an object',
 );
 
-/** What a TaskQueue says for tasks without a policy. The rest depends on the single task. */
+/**
+ * The default policy of a TaskQueue, for tasks that have none. The omitted fields make sense only for a specific task.
+ */
 export const queueRetrySchema = retrySchema.omit({ when: true, escalateTo: true, onLost: true });
 
-/** As a client gives it. It names a queue as the broker does, which need not be the name of an object. */
+/**
+ * The policy as a client sends it. `escalateTo` is a queue's name in the broker, which need not be a valid object name.
+ */
 export const sentRetrySchema = retrySchema.extend({
   escalateTo: z.string('must be text').min(1, 'is empty; give the name of a queue').exactOptional(),
 });

@@ -1,9 +1,10 @@
+// The CEL transition rules for `cancel` and `retryFailed` in a Workflow's spec. The API server evaluates them on each
+// update, comparing the old spec with the new one.
 import type { ValidationRule } from './crd/open-api-schema.ts';
 
 const retries = (spec: string): string => `(has(${spec}.retryFailed) ? ${spec}.retryFailed : 0)`;
 const cancelled = (spec: string): string => `(has(${spec}.cancel) && ${spec}.cancel)`;
 
-/** Rules for changes to the mutable keys of a spec. They compare the old spec with the new one. */
 export const runRules: readonly ValidationRule[] = [
   {
     rule: `${retries('self')} >= ${retries('oldSelf')}`,

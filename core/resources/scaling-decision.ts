@@ -1,3 +1,5 @@
+// The schema of `status.lastDecision` of a WorkerPool: the number of pods that the autoscaler chose, its reason and its
+// inputs.
 import { z } from 'zod';
 import { count, timestamp } from './leaf.ts';
 
@@ -40,7 +42,7 @@ export const scalingDecisionSchema = z.strictObject({
     .describe('All inputs of the decision.'),
 });
 
-/** What is kept of a decision when the pool gets another size. */
+/** The part of a decision that is retained after the pool has been resized again. */
 export const earlierDecisionSchema = scalingDecisionSchema.pick({ replicas: true, reason: true, at: true });
 
 export type ScalingDecision = z.output<typeof scalingDecisionSchema>;

@@ -3,7 +3,10 @@ import { taskName } from './leaf.ts';
 import { taskFields } from './task-fields.ts';
 import type { cacheSchema } from './cache.ts';
 
-/** A single task, as handlers and `finally` use it. Like Celery's signature, it describes a call. */
+/**
+ * The schema of a single task call in a Workflow's spec, as handlers and `finally` use it. It corresponds to Celery's
+ * signature.
+ */
 export const signatureSchema = z.strictObject({
   task: taskName().describe("The task's name, exactly as the workers registered it."),
   ...taskFields,
@@ -11,7 +14,9 @@ export const signatureSchema = z.strictObject({
 
 export type Signature = z.output<typeof signatureSchema>;
 
-/** A task that takes part in the canvas. */
+/**
+ * A task call that is a regular step of the canvas. Unlike a handler, it may also have `cache`, `stream` and `binary`.
+ */
 export type CachedSignature = Signature & {
   readonly cache?: z.output<typeof cacheSchema>;
   readonly stream?: boolean;

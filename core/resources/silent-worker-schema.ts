@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import { timestamp } from './leaf.ts';
 
-/** A worker that has a task but no longer sends any sign of life. */
+/**
+ * The schema of the entry in a Workflow's status for an unresponsive worker: one that holds a task of the run, but has
+ * stopped reporting that it is alive.
+ */
 export const silentWorkerSchema = z.strictObject({
   path: z.string().max(512).describe("The path of the task's element in spec."),
   pod: z.string().max(253).describe('The pod of the worker.'),

@@ -1,4 +1,4 @@
-/** One problem in a Workflow's spec: where it is and what to do, in words for the author. */
+/** One validation error in a Workflow's spec: its path, and a message that tells the author what to fix. */
 export interface SpecProblem {
   /** For example `spec.chain[2].group[0].args`. */
   readonly path: string;

@@ -1,16 +1,20 @@
+// The state and the basic checks that all validators of a Workflow's spec share. They walk the spec's tree and collect
+// problems, each with its path, instead of stopping at the first one.
 import { isRawNumber } from '#core/base/json-text.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import type { SpecProblem } from './spec-problem.ts';
 import type { Reference, Spot } from './place-in-workflow.ts';
 import { runFields } from './workflow.ts';
 
-/** The check of a spec stops after this many problems. */
+/** Validation stops after this many problems. */
 const maxProblems = 20;
 
 /** The data collected while walking through a spec. */
 export interface Walk {
   readonly problems: SpecProblem[];
-  /** The number of tasks and composites so far. It includes the members of maps whose size the spec fixes. */
+  /**
+   * The number of tasks and composite elements so far. It includes the members of maps whose size the spec determines.
+   */
   members: number;
   hasBinary: boolean;
   readonly names: Map<string, { readonly path: string; readonly spot: Spot }>;
@@ -27,7 +31,7 @@ export function refuse(walk: Walk, path: string, message: string): void {
   if (!isFull(walk)) walk.problems.push({ path, message });
 }
 
-/** Whether the check has found its maximum number of problems and can stop. */
+/** Whether validation has found the maximum number of problems and can stop. */
 export function isFull(walk: Walk): boolean {
   return walk.problems.length >= maxProblems;
 }

@@ -1,9 +1,11 @@
+// The schemas for predictive scaling of a WorkerPool. With `autoscaling.startAhead`, the operator starts pods before
+// expected work arrives. The status shows how long pods take to start, and the predictions (`guesses`) that have pods.
 import { z } from 'zod';
 import { atMostHours, count, duration, timestamp } from './leaf.ts';
 
-/** A pool lists so many guesses at most, which is about 40 kB. */
+/** Maximum number of predictions in a pool's status, which is about 40 kB. */
 export const mostGuesses = 100;
-/** The usual start time is the median of so many pods. */
+/** The typical start time is the median over this many recent pods. */
 export const measuredPods = 5;
 export const mostGuessCharacters = 400;
 

@@ -1,11 +1,10 @@
+// The schema of the stored form of a canvas that a Celery client sent: a `Canvas` of core/canvas, with only the fields
+// that the conversion from Celery sets. Any author of a Workflow can write one, and its strings are copied into task
+// messages verbatim, so everything is validated.
 import { z } from 'zod';
 import { isPythonJson } from '#core/base/python-json.ts';
 import { mapFailuresSchema, maxFailuresSchema } from './max-failures.ts';
 
-/*
- * The stored form of a canvas that a Celery client sent: a `Canvas` of core/canvas, with only those fields that the
- * reader sets. Any author of a Workflow can write one, and its texts go into messages as they are, so all is checked.
- */
 
 const json = z.string().refine(isPythonJson);
 const jsonFrom = (bracket: string) => json.refine((text) => text.startsWith(bracket));

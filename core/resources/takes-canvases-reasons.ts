@@ -1,4 +1,7 @@
-/** Reasons of a TaskQueue's condition TakesCanvases, which only queues for canvases have. */
+/**
+ * The reasons of a TaskQueue's condition TakesCanvases, each with its documentation. Only a queue that accepts canvases
+ * from Celery clients has this condition. It says whether a limit keeps new canvases from starting.
+ */
 export const takesCanvasesReasons = {
   NoneHeld: 'No bound holds a canvas back.',
   Paused: 'spec.paused is true.',

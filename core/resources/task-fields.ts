@@ -1,9 +1,11 @@
+// The schemas of the fields of a task call in a Workflow's spec: arguments, queue, priority, delays, retries and time
+// limits. Elements, maps and handlers each combine a subset of them.
 import { z } from 'zod';
 import { instant, objectName, positiveSpan, span, spanOrInstant } from './leaf.ts';
 import { retrySchema } from './retry.ts';
 import { cacheSchema } from './cache.ts';
 
-/** Any JSON. Only the task interprets it. Numbers keep their text. */
+/** Any JSON. Only the task interprets it. Numbers keep their source text. */
 const anyJson = () => z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true });
 
 const maxArguments = 1000;
@@ -66,14 +68,16 @@ const executionFields = {
     ),
 } as const;
 
-/** A field of tasks that take part in the canvas. Handlers and `finally` are called for their effects, and lack it. */
+/**
+ * Only regular steps have `cache`. Handlers and `finally` are called for their side effects, so they are never cached.
+ */
 export const cacheField = cacheSchema
   .exactOptional()
   .describe(
     'Use the result of an earlier equal call. A task with the same name, version and arguments that succeeded in this namespace is not run again. Equal calls at the same time run once.',
   );
 
-/** How a task gets and returns large data. Like `cache`, they are for tasks that take part in the canvas. */
+/** How a task receives and returns large data. Like `cache`, these fields are for regular steps only. */
 export const dataFields = {
   stream: z
     .boolean('must be true or false')
@@ -99,7 +103,7 @@ export const itemTaskFields = {
 } as const;
 
 /**
- * The fields that accompany `task` everywhere else. They have no defaults, because these keys are frozen once a
+ * The fields that accompany `task` outside a map. They have no defaults, because these keys are immutable once a
  * Workflow exists.
  */
 export const taskFields = {

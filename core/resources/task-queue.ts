@@ -1,3 +1,5 @@
+// The schemas and types of a TaskQueue: a Celery queue in a broker, with the tasks that are routed to it and its
+// limits. The CRD and the reference documentation are generated from these schemas.
 import { z } from 'zod';
 import type { apiVersion } from './api-group.ts';
 import { conditionsSchema, observedGeneration } from './condition.ts';

@@ -1,3 +1,5 @@
+// Translates a TaskQueue's spec into its traffic rules: the settings that control how workers take tasks from the
+// queue, such as pause, concurrency limit, rate limit and weight.
 import { parseRateLimitMs } from '../celery/rate-limit.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
@@ -8,7 +10,7 @@ import type { TaskQueueSpec } from './task-queue.ts';
 type RuledSpec = KeyedSpec &
   Pick<TaskQueueSpec, 'paused' | 'maxInFlight' | 'rateLimit' | 'weight' | 'canvases' | 'deadLetters'>;
 
-/** The rules of a TaskQueue. Undefined if it has none. */
+/** Returns the traffic rules, or undefined if all settings have their defaults. */
 export function trafficRulesOf(spec: RuledSpec): TrafficRules | undefined {
   const { paused, maxInFlight, rateLimit, weight, canvases } = spec;
   const everyMs = rateLimit === undefined ? 0 : (parseRateLimitMs(rateLimit) ?? 0);

@@ -1,7 +1,9 @@
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 
-/** Where a task waits, runs or ran. */
+/**
+ * The schemas of the fields in a Workflow's status that say where a task waits, runs or ran: its queue, pool and pod.
+ */
 export const whereabouts = () => ({
   queue: z
     .string()

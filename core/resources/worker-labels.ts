@@ -1,3 +1,6 @@
+// The Kubernetes labels and selectors of the Deployments and Pods that the operator creates for a WorkerPool, for its
+// workers and for its Celery beat.
+
 /** The label on Deployments and Pods that names their WorkerPool. */
 export const poolLabel = 'arpeggio.dev/pool';
 
@@ -47,5 +50,5 @@ export function labelsOfBeat(pool: string): Record<string, string> {
   return { 'app.kubernetes.io/name': 'arpeggio-beat', 'app.kubernetes.io/instance': pool, ...selectorOfBeat(pool) };
 }
 
-/** The labels that say which pool a Deployment belongs to, and whether it has its workers or its beat. */
+/** The labels that say which pool a Deployment belongs to, and whether it runs the pool's workers or its beat. */
 export const owningLabels = [managedByLabel, poolLabel, beatLabel] as const;

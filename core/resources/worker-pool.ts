@@ -1,3 +1,5 @@
+// The schemas and types of a WorkerPool: a set of identical worker pods that serve some TaskQueues, with a fixed size
+// or autoscaling. The CRD and the reference documentation are generated from these schemas.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import type { apiVersion } from './api-group.ts';

@@ -1,9 +1,10 @@
+// The schemas of the list entries in a Workflow's status: steps, failures, tasks that did not stop when cancelled, and
+// handlers.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { count, timestamp } from './leaf.ts';
 import { whereabouts } from './whereabouts.ts';
 
-/** The rows of the lists in a Workflow's status: steps, failures, tasks that did not stop, and handlers. */
 
 export const stateWord = () =>
   z

@@ -1,3 +1,5 @@
+// The schema of a Workflow's status: the state and progress that users see, and the fields from which an operator finds
+// the run in Redis or recovers it.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { conditionsSchema, observedGeneration } from './condition.ts';

@@ -1,3 +1,5 @@
+// The schema and types of a Workflow: one run of a Celery canvas. This file has the fields that apply to the whole run,
+// and says which of them may change after creation. `element.ts` has the canvas itself.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { maxRound } from '#core/base/task-id.ts';
@@ -10,8 +12,8 @@ import { usedTemplateSchema } from './templates/template-reference.ts';
 import type { WorkflowStatus } from './workflow-status.ts';
 
 /**
- * Each raise of `retryFailed` begins a round, and task ids count rounds from 0 to `maxRound`. One round is reserved for
- * a loss of data.
+ * Each increment of `retryFailed` begins a round, and task ids count rounds from 0 to `maxRound`. One round is reserved
+ * for recovery from data loss.
  */
 const mostRetries = maxRound - 1;
 

@@ -1,9 +1,10 @@
-/** Globs as Celery's routes know them: `*` stands for any characters, also none, and `?` for exactly one. */
+// Glob matching for task routes, as in Celery: `*` matches any characters, including none, and `?` exactly one.
+
 export function isGlob(pattern: string): boolean {
   return pattern.includes('*') || pattern.includes('?');
 }
 
-/** The length of the plain text at the beginning of a glob. The longer it is, the more specific is the glob. */
+/** The length of the literal text before the first wildcard. A longer prefix makes a glob more specific. */
 export function literalPrefixLength(pattern: string): number {
   const at = pattern.search(/[*?]/);
   return at === -1 ? pattern.length : at;
@@ -37,7 +38,7 @@ export function matchesGlob(pattern: string, text: string): boolean {
 
 /** Whether there is a text that matches both globs. */
 export function globsOverlap(one: string, other: string): boolean {
-  // reachable[j]: the first i characters of `one` and the first j of `other` can stand for the same text.
+  // reachable[j]: the first i characters of `one` and the first j of `other` can match the same text.
   let reachable = Array.from({ length: other.length + 1 }, (_, j) => j === 0 || isAllStars(other.slice(0, j)));
   for (let i = 1; i <= one.length; i += 1) {
     const above = reachable;

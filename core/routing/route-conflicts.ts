@@ -1,14 +1,16 @@
+// Detects TaskQueues whose routes match some task with equal precedence, which makes the routing of that task
+// ambiguous.
 import { globsOverlap, isGlob, literalPrefixLength } from './glob.ts';
 import type { RoutedQueue } from './route-table.ts';
 
-/** Two queues that claim some task equally. Such a task would have to wait. */
+/** A route that ties with a route of another queue. A task that matches both would have to wait. */
 export interface RouteConflict {
   readonly route: string;
   readonly other: RoutedQueue;
   readonly otherRoute: string;
 }
 
-/** The first route of `queue` that another queue claims equally, or undefined. */
+/** The first route of `queue` that ties with one of another queue, or undefined. */
 export function findRouteConflict(queue: RoutedQueue, others: readonly RoutedQueue[]): RouteConflict | undefined {
   for (const other of others) {
     if (other.name === queue.name) continue;
@@ -49,7 +51,7 @@ function claimEqually(one: string, other: string): boolean {
   return isGlob(one) && isGlob(other) && meetingPoint(one) === meetingPoint(other) && globsOverlap(one, other);
 }
 
-/** A key that two routes share if they can claim a task equally: the task's name, or the plain beginning of a glob. */
+/** A key that two routes share if they can tie: the task's name, or the literal prefix of a glob. */
 export function meetingPoint(route: string): string {
   return isGlob(route) ? `${route.slice(0, literalPrefixLength(route))}*` : route;
 }

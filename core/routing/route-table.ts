@@ -1,19 +1,21 @@
+// Decides which TaskQueue a task goes to, from the queue that the call names, the `routes` of the namespace's
+// TaskQueues, and the defaults.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { isGlob, literalPrefixLength, matchesGlob } from './glob.ts';
 
-/** What routing needs to know of a TaskQueue. All queues of one table are of one namespace. */
+/** What routing needs to know about a TaskQueue. All queues of one table are in one namespace. */
 export interface RoutedQueue {
   /** The TaskQueue's name. */
   readonly name: string;
-  /** The queue's name on the wire. */
+  /** The queue's name in the broker. */
   readonly queueName: string;
   /** The Secret with the connection. */
   readonly connection: string;
   /** Task names or globs. */
   readonly routes: readonly string[];
-  /** Names or globs of the only tasks that may go here. Default: all. */
+  /** Names or globs of the only tasks that this queue accepts. Default: all. */
   readonly tasks?: readonly string[] | undefined;
-  /** Results of its tasks with more bytes go to the value store. */
+  /** Results of its tasks that are larger than this many bytes go to the value store. */
   readonly valuesAbove?: number | undefined;
 }
 
@@ -29,7 +31,7 @@ export interface RouteRequest {
 
 export interface RouteError {
   readonly reason: 'NoQueue' | 'RouteConflict';
-  /** One sentence for a person, with the way out. */
+  /** A message for the user that includes the fix. */
   readonly message: string;
 }
 
@@ -38,17 +40,17 @@ interface GlobRoute {
   readonly queue: RoutedQueue;
 }
 
-/** The queues of one namespace, indexed for look-ups. Made again when a TaskQueue changes. */
+/** The queues of one namespace, indexed for lookups. Rebuilt when a TaskQueue changes. */
 export interface RouteTable {
   readonly byName: ReadonlyMap<string, RoutedQueue>;
   readonly exact: ReadonlyMap<string, readonly RoutedQueue[]>;
-  /** By their literal beginning, so that a look-up does not go through the routes of all queues. */
+  /** Globs by their literal prefix, so that a lookup does not scan the routes of all queues. */
   readonly globs: ReadonlyMap<string, readonly GlobRoute[]>;
-  /** The lengths of those beginnings, the longest first. */
+  /** The lengths of those prefixes, the longest first. */
   readonly prefixLengths: readonly number[];
 }
 
-/** The name of the TaskQueue that takes what nothing else does. */
+/** The name of the TaskQueue for tasks that no other queue takes. */
 export const lastResort = 'default';
 
 export function buildRouteTable(queues: readonly RoutedQueue[]): RouteTable {
@@ -70,8 +72,8 @@ export function buildRouteTable(queues: readonly RoutedQueue[]): RouteTable {
 }
 
 /**
- * Where a task goes: to the queue that the call names; else to the one whose route fits best (an exact name beats a
- * glob, a longer literal beginning beats a shorter one); else to the run's default; else to the TaskQueue `default`.
+ * In order of precedence: the queue that the call names; the one whose route matches best (an exact name beats a glob,
+ * and a longer literal prefix beats a shorter one); the run's default; the TaskQueue `default`.
  */
 export function resolveQueue(table: RouteTable, asked: RouteRequest): Result<RoutedQueue, RouteError> {
   const found = findQueue(table, asked);
@@ -104,7 +106,7 @@ function named(table: RouteTable, task: string, name: string, field: string): Re
   return fail({ reason: 'NoQueue', message });
 }
 
-/** The queues whose routes fit best, each once: more than one is a conflict. */
+/** The distinct queues whose routes match best. More than one is a conflict. */
 function claimantsOf(table: RouteTable, task: string): readonly RoutedQueue[] {
   const exact = table.exact.get(task);
   if (exact !== undefined) return distinct(exact);

@@ -1,4 +1,7 @@
-/** Whether any worker may know a task that some workers of its queue have refused as unknown. */
+// When a worker rejects a task as unregistered, decides whether other workers of the same queue may know it, as during
+// a rolling update, or whether none does.
+
+/** Whether any worker may know a task that some workers of its queue have rejected as unregistered. */
 export type TaskPlace =
   /** `Elsewhere`: workers with other tasks serve the queue, or soon will. */
   'Elsewhere' | 'Nowhere';
@@ -11,12 +14,12 @@ export interface Crew {
   readonly hasRefused: boolean;
 }
 
-/** People may apply a new image and its first Workflow together. After this time both are there. */
+/** A user may apply a new image together with its first Workflow. After this time, both have arrived. */
 const appliedWithinMs = 2_000;
 
 /**
- * Whether a task may be known elsewhere, given who has refused it. Undefined while it is too early to tell. Two pools
- * with the same image have the same tasks. Within one pool, two templates with the same image may differ, because the
+ * Decides from the groups that have rejected the task. Undefined while it is too early to say `Nowhere`. Two pools with
+ * the same image have the same tasks. Within one pool, two templates with the same image may differ, because the
  * image's tag may have moved.
  */
 export function whereKnown(crews: readonly Crew[], askedForMs: number): TaskPlace | undefined {
@@ -24,7 +27,7 @@ export function whereKnown(crews: readonly Crew[], askedForMs: number): TaskPlac
   return askedForMs < appliedWithinMs ? undefined : 'Nowhere';
 }
 
-/** Whether a crew may know a task that some of the others refused. */
+/** Whether a worker group may know a task that some of the others rejected. */
 export function mayKnow({ pool, image, hasRefused }: Crew, crews: readonly Crew[]): boolean {
   return !hasRefused && !crews.some((other) => other.hasRefused && other.image === image && other.pool !== pool);
 }

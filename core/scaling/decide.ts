@@ -1,3 +1,5 @@
+// The autoscaler's decision for one WorkerPool: a pure function from the demand on its queues and its recent history to
+// a replica count and a reason. The count rises immediately, and falls only after `scaleDownDelay`.
 import { type Demand, sumDemand } from './demand.ts';
 
 /** No task should wait longer than `waitMs`. */
@@ -16,38 +18,40 @@ export type ScalingSpec =
       readonly maxReplicas: number;
       /** The capacity of one pod: how many tasks it runs at once. */
       readonly slotsPerReplica: number;
-      /** How many tasks may wait or run, for each that a pod can run at once, before another pod is wanted. */
+      /** How many waiting or running tasks are allowed per slot before another pod is needed. */
       readonly tasksPerSlot: number;
-      /** Where `tasksPerSlot` comes from, if the spec gives a time and no number. */
+      /** The target from which `tasksPerSlot` was derived, if the spec gives a waiting time instead of a number. */
       readonly target?: WaitTarget;
       readonly scaleDownDelayMs: number;
-      /** How long one pod stays after the last task. Default: the delay. */
+      /** How long the last pod stays after the last task. Default: `scaleDownDelayMs`. */
       readonly idleTimeoutMs?: number | undefined;
     };
 
 export interface ScalingObservation {
   /** Absent while the depth of a queue is not known. */
   readonly demand?: Demand;
-  /** Capacity of running pods that nothing may use, because a task there has to run alone. Default 0. */
+  /** Slots of running pods that cannot be used, because a task there has to run alone. Default 0. */
   readonly closedSlots?: number;
-  /** Pods asked for now. */
+  /** The current replica count. */
   readonly replicas: number;
-  /** Pods that the decision before asked for; absent at the first. */
+  /** The replica count of the previous decision. Absent at the first decision. */
   readonly asked?: number;
-  /** Those of `replicas` that are there only for expected work. The delays do not keep them. Default 0. */
+  /** How many of `replicas` exist only for expected work (`startAhead`). The delays do not keep them. Default 0. */
   readonly ahead?: number;
-  /** Pods of that kind which have just got their work. The delays keep them from now on. Default 0. */
+  /**
+   * How many pods that were started ahead have just received their work. The delays keep them from now on. Default 0.
+   */
   readonly used?: number;
-  /** When the pool last had a task. No decision may have seen it. Absent if unknown. */
+  /** When the pool last had a task, which may have come and gone between two decisions. Absent if unknown. */
   readonly lastTaskAtMs?: number;
 }
 
-/** The shortest delay before pods go. Between two steps of a chain there is no work for a moment. */
+/** The minimum delay before a scale-down, because there is no work for a moment between two steps of a chain. */
 const leastDelayMs = 1_000;
 
 /**
- * The numbers of pods that were wanted within the last `scaleDownDelay`, each with the time until which it was wanted.
- * The largest and oldest comes first. Pods go only when no larger number was wanted for the whole delay.
+ * The replica counts that were desired within the last `scaleDownDelay`, each with the time until which it was desired.
+ * The largest and oldest comes first. Pods are removed only when no larger count was desired during the whole delay.
  */
 export type ScalingHistory = readonly { readonly wanted: number; readonly untilMs: number }[];
 
@@ -68,23 +72,23 @@ export type ScalingLimit = 'WithinBounds' | 'TooManyReplicas' | 'TooFewReplicas'
 export interface ScalingVerdict {
   readonly replicas: number;
   readonly reason: ScalingReason;
-  /** Whether a bound changed the number that the work asks for. */
+  /** Whether `minReplicas` or `maxReplicas` changed the count that the demand calls for. */
   readonly limit: ScalingLimit;
   /** To be passed to the next call. */
   readonly history: ScalingHistory;
-  /** When the verdict changes although nothing else does. Milliseconds of the same clock. */
+  /** When the verdict will change even if its inputs do not, in milliseconds of the same clock as `nowMs`. */
   readonly lookAgainAtMs?: number;
 }
 
-/** Nobody works in a paused pool. */
+/** A paused pool has no pods. */
 export const pausedVerdict: ScalingVerdict = { replicas: 0, reason: 'Paused', limit: 'NotAutoscaled', history: [] };
 
 /**
- * How many pods a pool should have: enough for its demand, within its bounds. The number rises at once and falls after
- * the delay. While the demand is not known, it stays.
+ * Decides how many pods a pool should have: enough for its demand, within its limits. While the demand is unknown, the
+ * count stays the same.
  *
- * Without a history, the present number counts as wanted until now. So does a number that somebody else raised: if two
- * operators lead at once and see different things, they must not undo each other's changes all the time.
+ * Without a history, the current count is treated as desired until now. So is a count that somebody else raised: if two
+ * operators lead at once and observe different things, they must not keep undoing each other's changes.
  */
 export function decide(
   spec: ScalingSpec,
@@ -111,7 +115,7 @@ export function decide(
   return shrink({ ...settled, replicas: wanted }, { spec, current: seen.replicas, delayMs, idleMs, nowMs });
 }
 
-/** The history until now, with the pods that count as wanted although no verdict asked for them. */
+/** Returns the history up to now, including pods that count as desired although no verdict requested them. */
 function pastOf(
   seen: ScalingObservation,
   history: ScalingHistory | undefined,
@@ -124,7 +128,7 @@ function pastOf(
   return used === 0 ? past : extend(past, used, nowMs);
 }
 
-/** One pod counts as wanted until the last task, unless that was before `sinceMs`. */
+/** One pod counts as desired until the last task, unless that was before `sinceMs`. */
 function withLastTask(history: ScalingHistory, { lastTaskAtMs }: ScalingObservation, sinceMs: number): ScalingHistory {
   const wantedUntilMs = history.findLast(({ wanted }) => wanted > 0)?.untilMs ?? sinceMs;
   if (lastTaskAtMs === undefined || lastTaskAtMs <= wantedUntilMs) return history;
@@ -143,11 +147,11 @@ interface Shrinking {
   readonly nowMs: number;
 }
 
-/** Lets pods go only after the delay, and the last one after the idle timeout. */
+/** Delays a scale-down: pods are removed only after the delay, and the last one only after the idle timeout. */
 function shrink(settled: ScalingVerdict, { spec, current, delayMs, idleMs, nowMs }: Shrinking): ScalingVerdict {
   const { replicas: wanted, history } = settled;
   const peak = history.find(({ untilMs }) => untilMs > nowMs - delayMs) ?? { wanted, untilMs: nowMs };
-  // Of the existing pods, as many stay as were wanted at any time within the delay.
+  // Keeps as many of the existing pods as were desired at any time within the delay.
   const kept = Math.min(peak.wanted, current);
   if (kept > wanted) {
     const lookAgainAtMs = peak.untilMs + delayMs;
@@ -158,14 +162,14 @@ function shrink(settled: ScalingVerdict, { spec, current, delayMs, idleMs, nowMs
   return { ...settled, replicas: 1, reason: 'IdleTimeout', lookAgainAtMs: last.untilMs + idleMs };
 }
 
-/** Extends the newest number until now, and drops those that are older than the delay. */
+/** Extends the newest entry until now, and drops the entries that are older than the delay. */
 function continuedUntil(history: ScalingHistory, nowMs: number, delayMs: number): ScalingHistory {
   return history
     .map((entry, at) => (at === history.length - 1 ? { ...entry, untilMs: nowMs } : entry))
     .filter(({ untilMs }) => untilMs > nowMs - delayMs);
 }
 
-/** Adds the newest number; smaller ones before it can never be the peak again. */
+/** Appends the newest count, and drops smaller ones, which can never be the peak again. */
 function extend(history: ScalingHistory, wanted: number, nowMs: number): ScalingHistory {
   return [...history.filter((entry) => entry.wanted > wanted), { wanted, untilMs: nowMs }];
 }

@@ -1,8 +1,11 @@
-/** Work that needs capacity at workers, in messages. */
+// The demand for which a worker pool scales: the number of its tasks that are waiting, held back by backpressure, or in
+// flight.
+
+/** Work that needs worker capacity, counted in messages. */
 export interface Demand {
   /** In the broker, and not claimed by any worker. */
   readonly waiting: number;
-  /** Due, and held back by the engine so that the broker has only a short window of messages. */
+  /** Due, but held in the engine by backpressure, which keeps the queue in the broker short. */
   readonly held: number;
   /** Claimed by workers, and not finished. */
   readonly inFlight: number;

@@ -1,9 +1,12 @@
-/** For how long devices, such as GPUs, were reserved: the seconds of all devices together. */
+// Measures how long the GPUs and other devices of a worker pod were busy or idle, for `status.deviceTime` of a
+// WorkerPool. It combines the operator's samples of running tasks with the total task time that the worker reports.
+
+/** How long devices, such as GPUs, were reserved, in seconds summed over all devices. */
 export interface DeviceSeconds {
-  /** A task ran on them. */
+  /** A task was running on them. */
   readonly busy: number;
   readonly idle: number;
-  /** Nobody saw whether a task ran. */
+  /** It was not observed whether a task was running. */
   readonly unknown: number;
 }
 
@@ -19,43 +22,46 @@ interface Accelerator {
   readonly perTask?: number;
 }
 
-/** What the worker of a pod has reported last. */
+/** The latest report of a pod's worker. */
 export interface DeviceReport {
   readonly slots: number;
   readonly running: number;
-  /** The time of all its tasks together. Workers of version 0.1.0 do not say it. */
+  /** The total running time of all its tasks. Workers of version 0.1.0 do not report it. */
   readonly workedMs?: number | undefined;
 }
 
 /**
- * The time of one pod's devices. Looks at the number of running tasks miss short tasks, and an operator that is slow or
- * new misses long ones. The worker's own sum misses nothing, but does not say which tasks ran side by side. So the sum
- * gives the least and the most that the devices can have been busy, and the looks decide in between.
+ * The device time of one pod. Samples of the number of running tasks miss short tasks, and a slow or new operator
+ * misses long ones. The worker's own total misses nothing, but does not say which tasks ran in parallel. So the total
+ * gives a lower and an upper bound for the busy time, and the samples choose a value between them.
  */
 export interface DeviceAccount {
-  /** The use since the last look. */
+  /** The usage since the last sample. */
   readonly use: DeviceUse;
-  /** What the looks have found up to the worker's last sum, and what they have found since. */
+  /** The sampled time up to the worker's last total (`covered`), and since then (`later`). */
   readonly covered: DeviceSeconds;
   readonly later: DeviceSeconds;
-  /** The worker's last sum. Undefined while it is unknown how much of its work was counted by another operator. */
+  /** The worker's last total. Undefined while it is unknown how much of it another operator has already counted. */
   readonly workedMs: number | undefined;
   readonly leastBusy: number;
   readonly mostBusy: number;
 }
 
-/** How old the last report may have been when it was read. */
+/** The maximum age that the previous report may have had when it was read. */
 const oldestReportSeconds = 10;
 
 export const noDeviceSeconds: DeviceSeconds = { busy: 0, idle: 0, unknown: 0 };
 
-/** `unknown`: the seconds that nobody has counted. `isCounted`: some earlier time of this pod was counted. */
+/**
+ * `unknown` is the number of seconds that no operator has counted. `isCounted` says whether some earlier time of this
+ * pod was counted.
+ */
 export function openDeviceAccount(unknown: number, isCounted: boolean): DeviceAccount {
   const nothing = { use: { held: 0 }, covered: noDeviceSeconds, leastBusy: 0, mostBusy: 0 };
   return { ...nothing, later: { ...noDeviceSeconds, unknown }, workedMs: isCounted ? undefined : 0 };
 }
 
-/** Adds a time in which the use did not change. */
+/** Adds a period in which the usage did not change. */
 export function afterSeconds(account: DeviceAccount, seconds: number): DeviceAccount {
   const { held, busy } = account.use;
   const more =
@@ -65,7 +71,7 @@ export function afterSeconds(account: DeviceAccount, seconds: number): DeviceAcc
   return { ...account, later: addSeconds(account.later, more) };
 }
 
-/** Takes in a look at the pod. There is no report while the broker does not answer. */
+/** Adds a sample of the pod. `report` is undefined while the broker does not respond. */
 export function withReport(
   account: DeviceAccount,
   accelerator: Accelerator,
@@ -78,7 +84,8 @@ export function withReport(
   const sideBySide = Math.max(1, slots);
   const { busy, idle, unknown } = account.later;
   const possible = ((busy + idle + unknown) / accelerator.count + oldestReportSeconds) * sideBySide;
-  // A worker that starts again counts from zero, and Celery's may count a task twice in the moment in which it ends.
+  // Clamps the increase, because a restarted worker counts from zero, and a Celery worker may count a task twice at the
+  // moment it ends.
   const seconds = Math.min(possible, Math.max(0, workedMs - (account.workedMs ?? workedMs)) / 1_000);
   const least = (seconds * busyDevicesOf(accelerator, sideBySide)) / sideBySide;
   return {
@@ -88,7 +95,7 @@ export function withReport(
   };
 }
 
-/** Work that no look has found happened while nobody looked, as far as it fits there. */
+/** Attributes work that no sample has seen to the unobserved time, as far as it fits. */
 function explained({ busy, idle, unknown }: DeviceSeconds, leastBusy: number): DeviceSeconds {
   const found = Math.min(unknown, Math.max(0, leastBusy - busy));
   return { busy: busy + found, idle, unknown: unknown - found };
@@ -104,7 +111,7 @@ export function addSeconds(one: DeviceSeconds, other: DeviceSeconds): DeviceSeco
   return { busy: one.busy + other.busy, idle: one.idle + other.idle, unknown: one.unknown + other.unknown };
 }
 
-/** How many devices of a pod its tasks use. Each task uses all of them, unless it has its own. */
+/** Returns how many devices of a pod its tasks use. Each task uses all of them, unless `perTask` is set. */
 export function busyDevicesOf({ count, perTask = count }: Accelerator, tasks: number): number {
   return Math.min(count, perTask * tasks);
 }

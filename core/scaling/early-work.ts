@@ -1,21 +1,26 @@
+// Keeps a pool from scaling up for messages whose eta is still far away. Workers only move such messages from the queue
+// into the schedule, so their fraction, estimated from a sample, is subtracted from the demand.
 import { msOf } from '../base/iso-date.ts';
 import type { QueueLoad } from './share-demand.ts';
 import { isNextSoon } from './starting-soon.ts';
 
-/** Whether a message with this header `eta` needs no pod yet. Only the application knows the zone of a time without one. */
+/**
+ * Whether a message with this `eta` header needs no pod yet. False for a time without an offset, because only the
+ * application knows its zone.
+ */
 export function isEarly(eta: string, nowMs: number): boolean {
   const inMs = /(Z|[+-]\d\d:?\d\d)$/.test(eta) ? msOf(eta) - nowMs : Number.NaN;
   return !Number.isNaN(inMs) && !isNextSoon(inMs);
 }
 
-/** The part of a queue's messages that is work, from 0 to 1, by the etas of a sample that is not empty. */
+/** Returns the fraction of a queue's messages that need a worker soon, from the etas of a non-empty sample. */
 export function workShareOf(etas: readonly string[], nowMs: number): number {
   return etas.filter((eta) => !isEarly(eta, nowMs)).length / etas.length;
 }
 
 /**
- * The loads without the messages that a worker only moves into the schedule. `shares` has `workShareOf` by queue. One
- * pod sorts them all, so one message stays if nothing else asks for a pod.
+ * Returns the loads without the messages that a worker only moves into the schedule. `fractions` has the result of
+ * `dueFractionOf` by queue. One pod can move them all, so one message remains if nothing else calls for a pod.
  */
 export function withoutEarly(
   loads: ReadonlyMap<string, QueueLoad>,

@@ -1,23 +1,29 @@
-/** Since when a pod has been busy, or idle. */
+// Decides when to annotate a worker pod as busy or idle, so that node autoscalers such as the Cluster Autoscaler do not
+// evict a pod that is running tasks. Changes are delayed to avoid a write for every short task.
+
+/** A period in which a pod has been continuously busy, or continuously idle. */
 export interface Spell {
   readonly isBusy: boolean;
   readonly sinceMs: number;
 }
 
-/** What a pod's annotations tell programs that remove nodes, such as the Cluster Autoscaler. Undefined: nothing yet. */
+/** What a pod's annotations say to programs that remove nodes. Undefined until the pod is first annotated. */
 export type EvictionNote = 'Busy' | 'Idle';
 
-/** Being busy is noted after this time, because tasks of a few seconds are not worth a write. */
+/** A pod is marked as busy only after this time, because tasks of a few seconds are not worth a write. */
 const busyAfterMs = 10_000;
-/** Being idle is noted after this time. Most idle pods are gone by then, and nodes go only after ten minutes. */
+/**
+ * A pod is marked as idle only after this time. Most idle pods are deleted by then, and nodes are removed only after
+ * ten minutes.
+ */
 const idleAfterMs = 120_000;
 
-/** Continues the spell of a pod, or begins a new one when the pod has become busy or idle. */
+/** Continues the period of a pod, or starts a new one if the pod has become busy or idle. */
 export function continuedSpell(before: Spell | undefined, isBusy: boolean, nowMs: number): Spell {
   return before?.isBusy === isBusy ? before : { isBusy, sinceMs: nowMs };
 }
 
-/** What to note now, or else when to look again. Both are absent when the annotations are right. */
+/** Returns the annotation to write now, or else when to check again. Both are absent if the annotations are correct. */
 export function decideNote(
   { isBusy, sinceMs }: Spell,
   noted: EvictionNote | undefined,

@@ -1,7 +1,9 @@
+// Tracks how long the pods of a pool take to become ready, as the median of the latest measurements in
+// `status.podStart`. `startAhead` uses it to decide how early to start pods.
 import { parseDurationMs } from '../base/duration.ts';
 import { measuredPods, type PodStart } from '../resources/start-ahead.ts';
 
-/** Adds the time that one more pod took. Of two middle times the longer counts, so that pods are rather early than late. */
+/** Adds one measurement. Of two middle values the longer is the median, so that pods start early rather than late. */
 export function withPodStart(known: PodStart | undefined, tookMs: number): PodStart {
   const newest = `${Math.round(tookMs / 100) / 10}s`;
   const latest = [newest, ...(known?.latest ?? [])].slice(0, measuredPods);
@@ -9,7 +11,7 @@ export function withPodStart(known: PodStart | undefined, tookMs: number): PodSt
   return { usual: sorted[Math.floor(sorted.length / 2)] ?? newest, latest };
 }
 
-/** Undefined until a pod was measured. */
+/** Returns the median start time, or undefined until a pod has been measured. */
 export function usualStartMs(known: PodStart | undefined): number | undefined {
   return known === undefined ? undefined : parseDurationMs(known.usual);
 }

@@ -1,17 +1,20 @@
-/** What decides which pool comes first when work is divided. */
+// The order of preference among worker pools that serve the same queue. The autoscaler assigns waiting work to pools in
+// this order.
+
+/** The facts that determine the rank of a pool. */
 export interface OrderedPool {
   readonly name: string;
   /** RFC 3339. */
   readonly createdAt: string;
   readonly isFixed: boolean;
   readonly queueCount: number;
-  /** What the spec says. */
+  /** `preference` in the pool's spec. */
   readonly preference: number;
 }
 
 /**
- * Work goes first to the preferred pool. Of equally preferred ones it goes to those of a fixed size, whose pods are there
- * anyway, then to those that serve fewer queues and have less other work to do, then to the older. The order is total, so
+ * Work goes first to the pool with the highest preference. Ties go to pools of a fixed size, whose pods exist anyway,
+ * then to pools that serve fewer queues and so have less other work, then to the older pool. The order is total, so
  * that every operator divides work in the same way.
  */
 export function comparePools(one: OrderedPool, other: OrderedPool): number {

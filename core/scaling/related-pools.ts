@@ -1,6 +1,8 @@
+// Finds the worker pools that are connected by shared queues. The autoscaler divides work only among these, so it can
+// ignore all other pools.
+
 /**
- * The pools that share queues with these, directly or through other pools. Only among them work is divided, so the others
- * need not be looked at.
+ * Returns the pools that serve any of `queueNames`, and those that share queues with them, directly or transitively.
  */
 export function relatedPools<T extends { readonly queues: { readonly queueNames: readonly string[] } }>(
   queueNames: readonly string[],

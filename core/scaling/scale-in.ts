@@ -1,55 +1,63 @@
-/** What matters about a pod when its pool shrinks. */
+// Plans a scale-down that interrupts no task. It chooses the pods to remove and cordons them, so that they take no more
+// tasks. Once they are idle, it sets pod deletion costs so that Kubernetes removes exactly those pods when the replica
+// count is lowered.
+
+/** The facts about a pod that matter when its pool scales down. */
 export interface LeavingPod {
   readonly uid: string;
-  /** The pod template. While there are pods of two templates, Kubernetes decides how many of each go. */
+  /** The pod template. While there are pods of two templates, Kubernetes decides how many of each are removed. */
   readonly template: string;
-  /** Whether its worker has started. Pods that are not ready go first, whatever their cost. */
+  /** Whether its worker has started. Kubernetes removes unready pods first, whatever their deletion cost. */
   readonly isReady: boolean;
-  /** Messages that its worker has claimed and not finished. */
+  /** The number of messages that its worker has in flight. */
   readonly held: number;
-  /** Whether it was told to claim nothing more before `held` was counted. */
+  /** Whether it was already cordoned when `held` was counted. */
   readonly isResting: boolean;
-  /** False for workers of version 0.1.0: they go on claiming, so it is useless to wait until they have none. */
+  /**
+   * Whether it obeys a cordon. Workers of version 0.1.0 continue to claim messages, so it is useless to wait until they
+   * have none.
+   */
   readonly canRest: boolean;
-  /** The pod deletion cost. Of several pods of one template, the cheapest goes first. */
+  /** The pod deletion cost. Among the pods of one template, the one with the lowest cost is removed first. */
   readonly cost: number;
 }
 
 export interface ScaleInTarget {
-  /** Pods that are asked for now. */
+  /** The current replica count. */
   readonly replicas: number;
-  /** Pods that are enough for the work. */
+  /** The number of pods that is enough for the work. */
   readonly wanted: number;
-  /** The most pods that there may be, whatever they run. Somebody has set this bound. */
+  /** The configured maximum number of pods, which applies even if they are busy. */
   readonly most: number;
 }
 
-/** What to do, in this order, so that the pods that go are those without work. */
+/** The actions, in this order, that make Kubernetes remove only pods without work. */
 export interface ScaleInPlan {
-  /** UIDs of the pods that have to rest, which means that they claim nothing more. All others may claim. */
+  /** The UIDs of the pods to cordon. All others may claim messages. */
   readonly resting: readonly string[];
-  /** New costs, by UID. */
+  /** New pod deletion costs, by UID. */
   readonly costs: ReadonlyMap<string, number>;
-  /** Pods to ask for. */
+  /** The replica count to set. */
   readonly replicas: number;
-  /** Why these are more pods than are wanted. */
+  /** Why `replicas` is still above the desired count. */
   readonly waitsFor?: ScaleInWait;
 }
 
-/** What keeps pods from going. `Rest`: for a moment it is not known whether they claim nothing more. */
+/** What delays the removal of pods. `Rest`: it is not confirmed yet that they are cordoned. */
 export type ScaleInWait = 'BusyPods' | 'Rollout' | 'Rest';
 
 /**
- * Plans how a pool shrinks. The pods that have to go, idle ones before the least busy, claim nothing more, and go as
- * soon as they have no messages. A busy pod goes only if there are more pods than there may be. A plan depends only on
- * what was seen, so any operator can go on from it.
+ * Plans a scale-down. The surplus pods, idle ones first and then the least busy, are cordoned, and are removed as soon
+ * as they have no messages. A busy pod is removed only if the pool exceeds its maximum. The plan depends only on
+ * observations, so any operator can continue it.
  */
 export function planScaleIn(pods: readonly LeavingPod[], { replicas, wanted, most }: ScaleInTarget): ScaleInPlan {
   const first = pods.toSorted(compareLeaving).slice(0, Math.max(0, pods.length - wanted));
-  // In a rollout there may be more pods than replicas for a while. That is no reason to let a pod rest.
+  // During a rollout there may temporarily be more pods than replicas. That is no reason to cordon a pod.
   const chosen = replicas > wanted ? first : first.filter(({ isResting }) => isResting);
   const resting = chosen.map(({ uid }) => uid);
-  // The bound is kept even if busy pods go. But which pods are idle is known only once the chosen ones rest.
+  // The maximum is enforced even if busy pods must be removed. But which pods are idle is known only once the chosen
+  // ones are cordoned.
   if (most < replicas && !chosen.every(({ isResting }) => isResting))
     return { resting, costs: new Map(), replicas, waitsFor: 'Rest' };
   const free = chosen.filter(isFree);
@@ -66,7 +74,10 @@ function waitOf(chosen: readonly LeavingPod[]): ScaleInWait {
   return chosen.some((pod) => pod.held > 0 && !isFree(pod)) ? 'BusyPods' : 'Rest';
 }
 
-/** The order is total, so that two operators choose alike. Of equally busy pods, resting ones go first. */
+/**
+ * The order is total, so that two operators choose the same pods. Among equally busy pods, cordoned ones are removed
+ * first.
+ */
 function compareLeaving(one: LeavingPod, other: LeavingPod): number {
   return (
     Number(one.isReady) - Number(other.isReady) ||
@@ -83,8 +94,8 @@ function isFree({ isResting, held, canRest }: LeavingPod): boolean {
 }
 
 /**
- * How many pods may go so that no pod with messages goes. In a rollout Kubernetes may take all of them from the pods of
- * one template, and of these it takes first those that are not ready.
+ * Returns how many pods can be removed without losing one that has messages. During a rollout Kubernetes may take all
+ * of them from one template, and it takes unready pods first.
  */
 function countToGo(pods: readonly LeavingPod[], free: ReadonlySet<LeavingPod>): number {
   const counts = [...new Set(pods.map(({ template }) => template))].map((template) => {
@@ -96,9 +107,9 @@ function countToGo(pods: readonly LeavingPod[], free: ReadonlySet<LeavingPod>): 
   return Math.min(free.size, ...counts);
 }
 
-/** The fewest new costs that make every pod that goes cheaper than all that stay. */
+/** Returns the fewest changes of deletion costs that make every pod to be removed cheaper than all that stay. */
 function costsOf(pods: readonly LeavingPod[], going: ReadonlySet<LeavingPod>): ReadonlyMap<string, number> {
-  // A pod that was to go, and now stays, gets the usual cost again.
+  // A pod that was marked for removal and now stays gets the default cost again.
   const recalled = pods.filter((pod) => !going.has(pod) && pod.cost < 0).map(({ uid }) => [uid, 0] as const);
   const costOf = ({ cost }: LeavingPod): number => Math.max(0, cost);
   const goes = pods.filter((pod) => pod.isReady && going.has(pod));

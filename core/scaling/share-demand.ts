@@ -1,29 +1,37 @@
+// Divides the work of queues among the worker pools that serve them, so that pools with a common queue do not all scale
+// up for the same tasks. Work fills the pools in order of preference, and spills over from a pool that is full or whose
+// pods cannot run.
 import { type Demand, sumDemand } from './demand.ts';
 
-/** What matters about a pool when work is divided. */
+/** The facts about a pool that matter when work is divided. */
 export interface PoolShare {
   readonly key: string;
-  /** Wire names of the queues it serves. */
+  /** The broker's names of the queues that it serves. */
   readonly queues: readonly string[];
-  /** How many tasks it can serve at its largest: replicas × slots × tasks per slot. */
+  /** How many tasks it can serve at its maximum size: replicas × slots × tasks per slot. */
   readonly capacity: number;
-  /** Present while something keeps its pods from running. */
+  /** Present while something prevents its pods from running. */
   readonly stuck?: StuckShare | undefined;
 }
 
-/** What a pool can do whose further pods cannot run, in tasks. */
+/** The capacity, in tasks, of a pool whose additional pods cannot run. */
 export interface StuckShare {
   /** The tasks that its running pods can serve. */
   readonly running: number;
-  /** What the pods that it asks for could serve. At least one pod, which shows when pods can run again. */
+  /**
+   * The tasks that its requested pods could serve. It requests at least one pod, which reveals when pods can run again.
+   */
   readonly asked: number;
 }
 
-/** The work of one queue, and who already has some of it. */
+/** The work of one queue, and the pools that have already claimed some of it. */
 export interface QueueLoad {
   readonly waiting: number;
   readonly held: number;
-  /** Claimed messages, by the key of the pool that has them. Those of unknown workers are under the empty key. */
+  /**
+   * The number of claimed messages, by the key of the pool that has them. Those of unknown workers are under the empty
+   * key.
+   */
   readonly inFlight: ReadonlyMap<string, number>;
 }
 
@@ -31,12 +39,12 @@ type Loads = ReadonlyMap<string, QueueLoad>;
 type Leftover = Map<string, { waiting: number; held: number }>;
 
 /**
- * Divides the work of queues among the pools that serve them. Pools are given in order of preference. Claimed messages
- * belong to the pool that has them. Waiting work goes to the first pool up to its capacity, and the rest to the next.
- * What is too much for all goes to the last pool that can run pods, whose status can then report it.
+ * Returns the demand of each pool. `pools` must be in order of preference. Claimed messages belong to the pool that has
+ * them. Waiting work goes to the first pool up to its capacity, and the remainder to the next. Work that exceeds all
+ * capacity goes to the last pool that can run pods, whose status can then report it.
  *
- * A pool that is stuck gets what its running pods can do. It also keeps demand for the pods that it has asked for,
- * though other pools get that work too. Undefined for a pool if one of its queues is not known.
+ * A stuck pool gets what its running pods can do. It also keeps demand for the pods that it has requested, although
+ * other pools get that work too. The demand of a pool is undefined if the load of one of its queues is unknown.
  */
 export function shareDemand(pools: readonly PoolShare[], loads: Loads): ReadonlyMap<string, Demand | undefined> {
   const left: Leftover = new Map([...loads].map(([queue, { waiting, held }]) => [queue, { waiting, held }]));
@@ -60,13 +68,13 @@ export function shareDemand(pools: readonly PoolShare[], loads: Loads): Readonly
   return new Map(pools.map(({ key }) => [key, shares.get(key)]));
 }
 
-/** The pool that gets the work that is too much for all. */
+/** Returns the pool that gets the work that exceeds the capacity of all pools. */
 function heirOf(queue: string, pools: readonly PoolShare[]): PoolShare | undefined {
   const serving = pools.filter(({ queues }) => queues.includes(queue));
   return serving.findLast(({ stuck }) => stuck === undefined) ?? serving.at(-1);
 }
 
-/** Messages of unknown workers count for the pool that gets the work that is left over. */
+/** The messages of unknown workers count for the overflow pool. */
 function inFlightOf(pool: PoolShare, isHeir: boolean, load: QueueLoad | undefined): number {
   const own = load?.inFlight.get(pool.key) ?? 0;
   return isHeir ? own + (load?.inFlight.get('') ?? 0) : own;
@@ -100,8 +108,8 @@ function takeFrom(
 }
 
 /**
- * Counts as much of the others' work for a stuck pool as the pods that it asked for could do. So it goes on asking for
- * these pods, and for no more.
+ * Gives a stuck pool as much of the other pools' work as its requested pods could do. So it continues to request those
+ * pods, and no more.
  */
 function holdOn(share: Demand, { stuck, queues }: PoolShare, loads: Loads): Demand {
   const all = queues.reduce((sum, queue) => sum + (loads.get(queue)?.waiting ?? 0) + (loads.get(queue)?.held ?? 0), 0);

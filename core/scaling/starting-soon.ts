@@ -1,10 +1,12 @@
+// Limits the demand of a queue to the tasks that its rate and concurrency limits allow to start within the next
+// seconds, so that a pool does not scale up for throttled tasks.
 import { startsWithin, type TrafficRules } from '../traffic/traffic-rules.ts';
 import type { QueueLoad } from './share-demand.ts';
 
-/** A new pod needs some seconds to start. */
+/** How far ahead tasks count as demand. A new pod needs some seconds to start. */
 export const SOON_MS = 10_000;
 
-/** The load without the tasks that the rules of their queue do not let begin soon. Those need no workers yet. */
+/** Returns the load without the tasks that the rules of their queue do not allow to start soon. */
 export function startingSoon(load: QueueLoad, rules: TrafficRules, nextInMs: number): QueueLoad {
   const inFlight = [...load.inFlight.values()].reduce((sum, count) => sum + count, 0);
   const starts = startsWithin(rules, { inFlight, nextAtMs: nextInMs }, 0, SOON_MS);
@@ -12,7 +14,7 @@ export function startingSoon(load: QueueLoad, rules: TrafficRules, nextInMs: num
   return { ...load, waiting, held: Math.min(load.held, starts - waiting) };
 }
 
-/** Whether the next task of a queue may begin soon, as far as its rate says. */
+/** Whether the rate limit of a queue allows its next task to start soon. */
 export function isNextSoon(nextInMs: number): boolean {
   return nextInMs <= SOON_MS;
 }

@@ -1,8 +1,11 @@
-/** What workers did since some moment. */
+// Estimates the mean duration of a pool's tasks from the counters that its workers report. From that the autoscaler
+// derives how many tasks per slot keep the waiting time within its target.
+
+/** The work that workers have done since some moment. */
 export interface WorkDone {
   /** Tasks that have ended. */
   readonly ended: number;
-  /** For how long tasks kept capacity busy, all capacity together. Tasks that still run count as well. */
+  /** How long tasks have kept slots busy, summed over all slots. Tasks that are still running count too. */
   readonly workedMs: number;
 }
 
@@ -12,11 +15,11 @@ export interface WorkReport extends WorkDone {
   readonly running: number;
 }
 
-/** Older tasks are forgotten, so that the mean follows the tasks of today. */
+/** The size of the moving average, so that the mean follows the current tasks. */
 const REMEMBERED_TASKS = 50;
 const MOST_TASKS_PER_SLOT = 10_000;
 
-/** Adds new work to the known one, which counts the less the more is new. */
+/** Adds new work to the moving average. The more new work there is, the less the older work weighs. */
 export function addWork(known: WorkDone | undefined, more: WorkDone): WorkDone {
   const ended = (known?.ended ?? 0) + more.ended;
   const workedMs = (known?.workedMs ?? 0) + more.workedMs;
@@ -24,24 +27,24 @@ export function addWork(known: WorkDone | undefined, more: WorkDone): WorkDone {
   return { ended: ended * kept, workedMs: workedMs * kept };
 }
 
-/** What a worker did since it reported `before`. A worker that starts again counts from zero. */
+/** Returns what a worker has done since it reported `before`. A restarted worker counts from zero. */
 export function workSince(before: WorkDone | undefined, now: WorkDone): WorkDone {
   if (before === undefined || now.ended < before.ended || now.workedMs < before.workedMs) return now;
   return { ended: now.ended - before.ended, workedMs: now.workedMs - before.workedMs };
 }
 
 /**
- * For how long a task keeps its capacity busy, on average. Long tasks raise it while they run, not only when they end.
- * Undefined before the first task has ended.
+ * Returns how long a task keeps its slot busy on average. Long tasks raise the mean while they run, not only when they
+ * end. Undefined until the first task has ended.
  */
 export function meanTaskMs(done: WorkDone | undefined): number | undefined {
   return done === undefined || done.ended === 0 ? undefined : done.workedMs / done.ended;
 }
 
 /**
- * How many tasks may wait or run for each slot, so that none waits longer than `targetWaitMs`. An idle slot begins a task
- * at once, and another whenever one has ended. A busy slot does so one task later, and its own task counts as well. With
- * an unknown time, each task needs a slot of its own.
+ * Returns how many tasks may wait or run per slot so that none waits longer than `targetWaitMs`. An idle slot starts
+ * one task immediately, and another whenever one ends. A busy slot starts one task fewer, but its running task counts
+ * too. While the duration is unknown, each task needs a slot of its own.
  */
 export function tasksPerSlotWithin(targetWaitMs: number, taskMs: number | undefined): number {
   if (taskMs === undefined) return 1;

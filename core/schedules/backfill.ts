@@ -1,3 +1,5 @@
+// Advances the backfill of a CronWorkflow (`spec.backfill`), which starts a run for each scheduled time in a past
+// period, with at most `maxRunning` runs at once.
 import { msOf } from '#core/base/iso-date.ts';
 import { restoreLabel } from '#core/resources/restored-workflow.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
@@ -8,11 +10,11 @@ import type { Timetable } from './timetable.ts';
 
 export interface BackfillStep {
   readonly backfill: BackfillStatus | undefined;
-  /** The time whose run may begin now. */
+  /** The scheduled time whose run may start now. */
   readonly startMs?: number;
 }
 
-/** How far the backfill of the spec has come, and its next run if there is room for one. */
+/** Returns the progress of the backfill, and its next run if `maxRunning` allows one. */
 export function backfillStep(schedule: CronWorkflow, status: CronWorkflowStatus, timetable: Timetable): BackfillStep {
   const backfill = askedBackfill(schedule, status);
   if (backfill?.state !== 'Running') return { backfill };
@@ -27,11 +29,12 @@ function askedBackfill({ metadata, spec }: CronWorkflow, status: CronWorkflowSta
   if (spec.backfill === undefined) return undefined;
   const { from, to } = spec.backfill;
   if (status.backfill?.from === from && status.backfill.to === to) return status.backfill;
-  // A backup keeps no status, so it cannot tell which of these runs have happened.
+  // A schedule that is restored from a backup has no status, so it is unknown which of these runs have already
+  // happened.
   const isRestored = metadata.generation === 1 && metadata.labels?.[restoreLabel] !== undefined;
   return {
     ...{ state: isRestored ? 'Restored' : 'Running', generation: metadata.generation, from, to },
-    // The schedule itself runs the times after its cursor.
+    // The regular schedule runs the times after its cursor.
     through: utcText(Math.min(msOf(to), msOf(status.cursor ?? to))),
     cursor: utcText(msOf(from) - 1),
     started: 0,

@@ -1,15 +1,17 @@
+// Parses a five-field cron expression, or a shorthand such as `@daily`, into the values that each field allows. Errors
+// are messages for the user that say how to fix the expression.
 import { fail, ok, type Result } from '#core/base/result.ts';
 
-/** The values that a cron line allows, each list in rising order. Sunday is 0. */
+/** The values that a cron expression allows, each list in ascending order. Sunday is 0. */
 export interface CronLine {
   readonly minutes: readonly number[];
   readonly hours: readonly number[];
   readonly days: readonly number[];
   readonly months: readonly number[];
   readonly weekdays: readonly number[];
-  /** Neither the day of the month nor the weekday is `*`. Programs disagree on what that means. */
+  /** Neither the day of the month nor the weekday is `*`. Cron implementations disagree on what that means. */
   readonly hasTwoKindsOfDays: boolean;
-  /** Neither minute nor hour begins with `*`, so the line names times of the day. */
+  /** Neither the minute nor the hour begins with `*`, so the expression names fixed times of the day. */
   readonly isFixed: boolean;
 }
 
@@ -17,13 +19,13 @@ export interface CronField {
   readonly name: string;
   readonly least: number;
   readonly most: number;
-  /** The names of the values, from the least on. */
+  /** The names of the values, starting with the minimum. */
   readonly words?: readonly string[];
 }
 
 const monthWords = 'january february march april may june july august september october november december';
 
-/** In the order of a line. */
+/** In the order in which they appear in an expression. */
 export const cronFields = {
   minute: { name: 'minute', least: 0, most: 59 },
   hour: { name: 'hour', least: 0, most: 23 },
@@ -47,7 +49,7 @@ const shorthands: ReadonlyMap<string, string> = new Map([
   ['@annually', '0 0 1 1 *'],
 ]);
 
-/** Reads a line of five fields, or a shorthand such as `@daily`. The error is a sentence with the way out. */
+/** Parses an expression of five fields, or a shorthand such as `@daily`. */
 export function parseCronLine(line: string): Result<CronLine, string> {
   const texts = (shorthands.get(line.trim()) ?? line).trim().split(/\s+/);
   if (texts.length !== 5) return fail(whyNoLine(line.trim(), texts.length));
@@ -81,7 +83,7 @@ function whyNoLine(line: string, fields: number): string {
   return `needs five fields and has ${line === '' ? 0 : fields}: minute, hour, day of the month, month, weekday${seconds}`;
 }
 
-/** The values of one field. A range may wrap, and a step counts along its range: hours `22-4/3` are 22, 1 and 4. */
+/** Parses one field. A range may wrap around, and a step counts along its range: the hours `22-4/3` are 22, 1 and 4. */
 export function parseCronField(text: string, field: CronField): Result<readonly number[], string> {
   const values = new Set<number>();
   for (const part of text.split(',')) {
@@ -109,7 +111,7 @@ function valuesOfPart(part: string, field: CronField): readonly number[] | undef
   return rangeOf(from, to, field).filter((_, at) => at % Number(step ?? 1) === 0);
 }
 
-/** The values from one to the other, both included. After the greatest value of the field comes its least. */
+/** Returns the values from `from` to `to`, inclusive. The range wraps from the field's maximum to its minimum. */
 export function rangeOf(from: number, to: number, { least, most }: CronField): readonly number[] {
   const size = most - least + 1;
   const length = to - from + 1 + (to < from ? size : 0);

@@ -1,3 +1,5 @@
+// Computes the next time at which a cron expression matches in a time zone, including the times that daylight saving
+// changes skip or repeat.
 import { isoOf } from '#core/base/iso-date.ts';
 import type { CronLine } from './cron-line.ts';
 import type { TimeZone } from './time-zone.ts';
@@ -5,26 +7,27 @@ import type { TimeZone } from './time-zone.ts';
 const minuteMs = 60_000;
 const dayMs = 86_400_000;
 
-/** The 29th of February falls on each weekday at least once in 40 years. */
+/** How far ahead to search. February 29 falls on each weekday at least once in 40 years. */
 export const horizonMs = 41 * 366 * dayMs;
 
-/** A cron line with everything that decides what it means. */
+/** A cron expression with all the settings that affect its meaning. */
 export interface CronRule {
   readonly line: CronLine;
   readonly zone: TimeZone;
-  /** A day counts if its number or its weekday matches. Otherwise both must. */
+  /** Whether a day matches if either its day of the month or its weekday does. Otherwise both must match. */
   readonly isEither: boolean;
   /**
-   * Each time runs once when the clocks change: a repeated time at its first occurrence, a skipped one when the gap
-   * ends. Otherwise a time runs as often as the clocks show it.
+   * Whether each time runs exactly once when the clocks change: a repeated time at its first occurrence, and a skipped
+   * time when the gap ends. Otherwise a time runs as often as the local clock shows it.
    */
   readonly isOnce: boolean;
 }
 
-/** The first moment of the rule after the given one. Undefined if there is none. */
+/** Returns the first matching time after `afterMs`, or undefined if there is none. */
 export function nextCronTime(rule: CronRule, afterMs: number): number | undefined {
   const { zone, isOnce } = rule;
-  // Each turn searches as if the offset stayed as it is, and begins again at the first change before what it found.
+  // Each iteration searches as if the UTC offset were constant. If the offset changes before the match, the search
+  // restarts from that change.
   for (let fromMs = Math.floor(afterMs) + 1; fromMs < afterMs + horizonMs;) {
     const offsetMs = zone.offsetMsAt(fromMs);
     const clockMs = nextOnClock(rule, isOnce ? firstUnseen(zone, fromMs) : fromMs + offsetMs);
@@ -36,7 +39,7 @@ export function nextCronTime(rule: CronRule, afterMs: number): number | undefine
   return undefined;
 }
 
-/** The earliest time of the clock that it has neither shown nor jumped over before this moment. */
+/** Returns the earliest local time that the clock has neither shown nor jumped over before this moment. */
 function firstUnseen(zone: TimeZone, ms: number): number {
   const clockMs = ms + zone.offsetMsAt(ms);
   const change = zone.changeIn(ms - dayMs, ms);
@@ -45,7 +48,7 @@ function firstUnseen(zone: TimeZone, ms: number): number {
   return change.atMs === ms ? leftAtMs : Math.max(clockMs, leftAtMs);
 }
 
-/** The first matching time from this one on, on a clock that never changes. */
+/** Returns the first matching local time at or after `fromMs`, ignoring clock changes. */
 function nextOnClock(rule: CronRule, fromMs: number): number | undefined {
   const firstDay = Math.floor(fromMs / dayMs);
   for (let day = firstDay; (day - firstDay) * dayMs < horizonMs; day += 1) {
@@ -65,7 +68,7 @@ function nextInDay({ hours, minutes }: CronLine, fromMinute: number): number | u
   return undefined;
 }
 
-/** `day` counts from the 1st of January 1970, a Thursday. */
+/** `day` counts from January 1, 1970, which was a Thursday. */
 function isDayOf({ line, isEither }: CronRule, day: number): boolean {
   const isWeekday = line.weekdays.includes((((day + 4) % 7) + 7) % 7);
   if (!isWeekday && !isEither) return false;

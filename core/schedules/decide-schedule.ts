@@ -1,3 +1,6 @@
+// The decision of the CronWorkflow controller, as a pure function: which run to start now, which scheduled times to
+// skip, which runs to cancel, and when to check again. Every time after `status.cursor` is eventually either started or
+// counted as skipped.
 import { cutText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 import { msOf } from '#core/base/iso-date.ts';
@@ -17,10 +20,10 @@ import { withSkipped } from './skips.ts';
 import { timingText, utcText, zonedText } from './time-text.ts';
 import { timeBefore, timingOf, type Timetable } from './timetable.ts';
 
-/** A schedule that is off counts its skipped times at most this often. */
+/** A suspended or invalid schedule updates its count of skipped times at most once in this interval. */
 const countSkipsEveryMs = 60_000;
 
-/** Decides what a schedule does now. Each time after the cursor is started, or counted as skipped, or still waits. */
+/** Decides what a schedule does now. */
 export function decideSchedule(facts: ScheduleFacts): ScheduleDecision {
   return withHealth(decideTimes(facts), facts);
 }
@@ -42,7 +45,7 @@ function decideTimes(facts: ScheduleFacts): ScheduleDecision {
   return { status: resting, ...defined({ state: off }), wakeAtMs };
 }
 
-/** A new schedule counts from its creation, also if no operator ran then. */
+/** A new schedule counts times from its creation, even if no operator was running then. */
 function firstStatus({ schedule: { metadata, spec }, reading }: ScheduleFacts): CronWorkflowStatus {
   const timing = reading.timetable && timingOf(spec);
   return { cursor: utcText(msOf(metadata.creationTimestamp)), started: 0, skipped: 0, ...defined({ timing }) };
@@ -70,7 +73,7 @@ function decideRuns(known: CronWorkflowStatus, facts: ScheduleFacts, timetable: 
   return { ...decision, start: { ...orderOf(startMs, timetable), ...defined({ backfill: backfill?.generation }) } };
 }
 
-/** Applies `overlap` to the earliest run that is due. */
+/** Applies the `overlap` policy to the earliest run that is due. */
 function decideFirst(
   status: CronWorkflowStatus,
   { firstMs }: DueRuns,
@@ -92,7 +95,7 @@ function decideFirst(
   };
 }
 
-/** Why the run of this time must wait for others. Undefined if it may begin. */
+/** Returns why the run for this time must wait for other runs, or undefined if it may start. */
 function overlapState(time: string, running: readonly Workflow[], overlap = 'Allow'): ScheduleState | undefined {
   const mayOverlap = overlap === 'Allow';
   if (running.length < (mayOverlap ? scheduleLimits.running : 1)) return undefined;
@@ -109,7 +112,7 @@ function orderOf(timeMs: number, timetable: Timetable, lastRun?: string): RunOrd
   return { time: utcText(timeMs), previousTime: lastRun ?? utcText(timeBefore(timetable, timeMs) ?? timeMs) };
 }
 
-/** The status that lets a created Workflow begin. */
+/** Records a created Workflow in the status, which is what allows that Workflow to begin. */
 export function withStarted(
   status: CronWorkflowStatus,
   { time, backfill: generation }: RunIdentity,
@@ -122,7 +125,7 @@ export function withStarted(
   return { ...status, active, backfill: { ...backfill, cursor: time, started: backfill.started + 1 } };
 }
 
-/** The fields of status that only repeat others, for the columns of `kubectl get`. */
+/** Returns the status fields that only repeat other fields for the columns of `kubectl get`. */
 export function columnsOf({ spec }: CronWorkflow, { active = [] }: CronWorkflowStatus): CronWorkflowStatus {
   return { schedule: cutText(timingText(spec), 60), running: active.length };
 }

@@ -1,3 +1,5 @@
+// Finds the scheduled times of a CronWorkflow that are due, and applies `jitter`, `missed` and `startingDeadline` to
+// decide which of them still get a run and which are skipped.
 import { chanceOf } from '#core/base/chance.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { msOf } from '#core/base/iso-date.ts';
@@ -10,7 +12,7 @@ import { timesIn, type Timetable } from './timetable.ts';
 
 /** With `missed: None`, a run that is later than this is missed. */
 const missedAfterMs = 60_000;
-/** A run that may overlap is not given up for a later one within this time. A change of leader takes less. */
+/** Within this time, a run that may overlap is not skipped in favour of a later one. A change of leader takes less. */
 const graceMs = 10_000;
 
 export interface DueFacts {
@@ -20,19 +22,22 @@ export interface DueFacts {
 }
 
 export interface DueRuns {
-  /** With the times that are given up counted as skipped. */
+  /** The status, with the dropped times counted as skipped. */
   readonly status: CronWorkflowStatus;
-  /** The earliest time that is due and still wanted. */
+  /** The earliest time that is due and should still run. */
   readonly firstMs: number | undefined;
-  /** When the next time becomes due that is not due now. */
+  /** When the next time that is not due yet becomes due. */
   readonly nextDueMs: number | undefined;
   /** When `firstMs` will be too late. */
   readonly expiresMs: number;
-  /** Another pass must go on skipping. */
+  /** Whether more times remain to be skipped in another pass. */
   readonly hasMore: boolean;
 }
 
-/** When a time is due. Its jitter is the same for every operator, and ends before the next time, so runs keep their order. */
+/**
+ * Returns when a scheduled time is due, including its jitter. The jitter is the same for every operator, and ends
+ * before the next time so that runs keep their order.
+ */
 export function dueAtMs(timeMs: number, { schedule, timetable }: Omit<DueFacts, 'nowMs'>): number {
   const jitterMs = parseDurationMs(schedule.spec.jitter ?? '') ?? 0;
   if (jitterMs === 0) return timeMs;
@@ -62,7 +67,7 @@ function notSuperseded(due: readonly number[], facts: DueFacts): readonly number
   return latest.filter((timeMs, at) => at === latest.length - 1 || isFresh(timeMs));
 }
 
-/** A run that was waiting is skipped for the reason for which it waited. */
+/** Counts times as missed. A run that was waiting is skipped with the reason for which it waited. */
 function withMissed(status: CronWorkflowStatus, times: readonly number[], nowMs: number): CronWorkflowStatus {
   const { waiting } = status;
   const waited = waiting !== undefined && msOf(waiting.time) === times[0] ? 1 : 0;

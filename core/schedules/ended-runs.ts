@@ -1,3 +1,5 @@
+// Records in the status of a CronWorkflow how its runs ended. Also determines which of its Workflows still count as
+// running for `overlap`, and which exceed the history limits and are to be deleted.
 import { cutText } from '#core/base/cut-text.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { ActiveRun, CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
@@ -8,9 +10,9 @@ import { scheduledRunOf, type RunIdentity } from './scheduled-run.ts';
 
 /** The Workflows of one schedule. */
 export interface OwnedRuns {
-  /** Those that exist. A run of `status.active` that is not among them has been deleted. */
+  /** The existing Workflows. A run in `status.active` that is not among them has been deleted. */
   readonly present: readonly Workflow[];
-  /** Deleted ones, as they were last seen. */
+  /** Deleted Workflows, as they were last seen. */
   readonly deleted: readonly Workflow[];
 }
 
@@ -20,7 +22,7 @@ function outcomeOf({ metadata, status }: Workflow): string | undefined {
   return metadata.deletionTimestamp === undefined ? undefined : 'Deleted';
 }
 
-/** Takes the runs that have ended off `active`, and notes how they ended. */
+/** Removes the runs that have ended from `active`, and records their outcomes. */
 export function withEndedRuns(status: CronWorkflowStatus, runs: OwnedRuns): CronWorkflowStatus {
   let next = status;
   for (const run of status.active ?? []) {
@@ -40,7 +42,10 @@ function endOf({ uid }: ActiveRun, { present, deleted }: OwnedRuns): string | un
   return workflow === undefined ? ((last && outcomeOf(last)) ?? 'Deleted') : outcomeOf(workflow);
 }
 
-/** Keeps the error, since the history limit may delete the run. Of a run that was deleted early nothing is known. */
+/**
+ * Copies the error into the status, because the history limit may delete the run. Nothing is known about a run that was
+ * deleted before it ended.
+ */
 function withFailure(status: CronWorkflowStatus, run: ActiveRun, state: string, runs: OwnedRuns): CronWorkflowStatus {
   if (state === 'Succeeded' || state === 'Deleted' || run.time < (status.lastSuccess ?? '')) return status;
   const ended = [...runs.present, ...runs.deleted].find(({ metadata }) => metadata.uid === run.uid);
@@ -75,7 +80,10 @@ function withBackfillOutcome(status: CronWorkflowStatus, run: ActiveRun, state: 
   return { ...status, backfill: { ...backfill, failed: backfill.failed + 1 } };
 }
 
-/** The runs with which a new one would overlap: those of `active`, and ended ones that run again. Backfills do not count. */
+/**
+ * Returns the runs with which a new one would overlap: those in `active`, and ended ones that are being retried.
+ * Backfill runs do not count.
+ */
 export function runningOf({ active = [] }: CronWorkflowStatus, present: readonly Workflow[]): readonly Workflow[] {
   const listed = new Set(active.map(({ uid }) => uid));
   return present.filter(
@@ -87,8 +95,8 @@ export function runningOf({ active = [] }: CronWorkflowStatus, present: readonly
 }
 
 /**
- * The Workflows to delete: ended ones beyond the history limits, and those that never began because their time was
- * settled without them. The status of `schedule` must be a stored one.
+ * Returns the Workflows to delete: ended ones beyond the history limits, and those that never began because the cursor
+ * has passed their time. The status of `schedule` must be one that the API server has stored.
  */
 export function surplusRuns({ spec, status = {} }: CronWorkflow, present: readonly Workflow[]): readonly Workflow[] {
   const listed = new Set(status.active?.map(({ uid }) => uid));
@@ -107,7 +115,9 @@ export function surplusRuns({ spec, status = {} }: CronWorkflow, present: readon
   ];
 }
 
-/** Once this is true of a run, it stays true, and no operator can start that run any more. */
+/**
+ * Whether the cursor has passed a run's time. Once true this stays true, and no operator can start that run any more.
+ */
 function isSettled(run: RunIdentity | undefined, status: CronWorkflowStatus): boolean {
   const { cursor = '', backfill, observedGeneration = 0 } = status;
   if (run === undefined) return false;

@@ -1,3 +1,5 @@
+// Builds the Workflow for a manual run of a CronWorkflow, outside its schedule, like `kubectl create job
+// --from=cronjob`.
 import { msOf } from '#core/base/iso-date.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
@@ -8,8 +10,8 @@ import { zonedText } from './time-text.ts';
 import { readTimetable, timeBefore } from './timetable.ts';
 
 /**
- * A Workflow that runs a schedule's work now, beside its times. It has the schedule's label, so that lists find it, but
- * the schedule does not own it: the next scheduled run is the same as without it. Fails with a sentence.
+ * The Workflow has the schedule's label, so that lists find it. But the schedule does not own it, so it does not affect
+ * the next scheduled run. Fails with a message for the user.
  */
 export function extraRunOf({ metadata, spec, status }: CronWorkflow, nowMs: number): Result<object, string> {
   const timetable = readTimetable(spec);

@@ -1,3 +1,5 @@
+// Skips the scheduled times of a CronWorkflow that passed while it was suspended or invalid, or that an edit has
+// removed, so that neither resuming nor editing a schedule starts a run.
 import { msOf } from '#core/base/iso-date.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
@@ -7,16 +9,16 @@ import { utcText } from './time-text.ts';
 import { readTimetable, timesIn, type Timetable } from './timetable.ts';
 
 interface Present {
-  /** The times of the spec. Absent if they have a mistake. */
+  /** The timing in the spec. Absent if it is invalid. */
   readonly wanted: { readonly timing: Timing; readonly timetable: Timetable } | undefined;
-  /** Why no run may begin, now or until this pass. */
+  /** Why no run may start, either now or up to this pass. */
   readonly off: 'Suspended' | 'Invalid' | undefined;
   readonly nowMs: number;
 }
 
 /**
- * Skips the times that passed while the schedule was off, and those that an edit has removed. Then the times of the spec
- * count, from now on. So neither an edit nor a resume starts a run. `hasMore`: another pass must go on with this.
+ * Skips the passed times, and makes the timing in the spec effective from now on. `hasMore` means that another pass
+ * must continue skipping.
  */
 export function skipPassedTimes(
   status: CronWorkflowStatus,
@@ -44,7 +46,7 @@ function timesInForce({ timing }: CronWorkflowStatus, span: Parameters<typeof ti
   return inForce?.ok === true ? timesIn(inForce.value, span) : [];
 }
 
-/** How many of the latest times the old and the new rule have in common. An edit must not swallow these. */
+/** Counts the latest times that the old and the new timing have in common. An edit must not skip these. */
 function sharedEnd(before: readonly number[], after: readonly number[]): number {
   if (after.length === timesPerPass) return 0;
   let shared = 0;

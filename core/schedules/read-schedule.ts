@@ -1,3 +1,5 @@
+// Validates the spec of a CronWorkflow beyond what the API server can check: its timing, its backfill period and the
+// Workflow that it runs. Returns the timetable and all problems.
 import { msOf } from '#core/base/iso-date.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
@@ -12,13 +14,13 @@ import { unresolvedTemplateOf } from '#core/resources/templates/template-referen
 import { fillRunTimes, type RunTimes } from './run-times.ts';
 import { readTimetable, type Timetable } from './timetable.ts';
 
-/** Stands for the times of any run where a spec is only checked. */
+/** Placeholder times for validating a spec without a real run. */
 export const sampleTimes: RunTimes = { time: '2027-01-02T00:00:00Z', previousTime: '2027-01-01T00:00:00Z' };
 
 export interface ScheduleReading {
-  /** Absent if the times have a mistake. */
+  /** Absent if the timing is invalid. */
   readonly timetable?: Timetable;
-  /** The mistakes that the API server cannot see. A template is not looked at. */
+  /** The problems that the API server cannot detect. A referenced template is not checked. */
   readonly problems: readonly SpecProblem[];
 }
 
@@ -53,12 +55,12 @@ function problemsOfRun({ workflow }: CronWorkflowSpec): readonly SpecProblem[] {
   return parsed.ok ? [] : inWorkflow(parsed.error);
 }
 
-/** Moves problems of a Workflow's spec to their place in a schedule. */
+/** Rewrites the paths of problems in a Workflow's spec to their paths in a CronWorkflow, under `spec.workflow`. */
 export function inWorkflow(problems: readonly SpecProblem[]): readonly SpecProblem[] {
   return problems.map(({ path, message }) => ({ path: path.replace(/^spec/, 'spec.workflow'), message }));
 }
 
-/** The spec of one run: `workflow` with a time for each `{$schedule: …}`. */
+/** Returns the spec of one run: `workflow` with a time in place of each `{$schedule: …}`. */
 export function withRunTimes(workflow: Fields, times: RunTimes): Result<Fields, readonly SpecProblem[]> {
   return unlessTooDeep(() => {
     const filled = fillRunTimes(workflow, times);

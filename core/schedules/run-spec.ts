@@ -1,3 +1,5 @@
+// Builds the spec of the Workflow for one run of a CronWorkflow: fills in the scheduled times, and copies in the
+// WorkflowTemplate if the spec refers to one.
 import { fail, type Result } from '#core/base/result.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
@@ -10,7 +12,7 @@ import type { RunTimes } from './run-times.ts';
 
 type RunSpec = Result<WorkflowSpec, readonly SpecProblem[]>;
 
-/** The spec of one run's Workflow, with its times and with the copy of its template. */
+/** Problems are reported with their paths in the CronWorkflow. */
 export function runSpecOf(
   { workflow }: CronWorkflowSpec,
   times: RunTimes,

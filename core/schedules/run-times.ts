@@ -1,8 +1,9 @@
-// The dashboard's page uses this, so it stays apart from the schemas and their library.
+// Replaces the placeholders `{$schedule: time}` and `{$schedule: previousTime}` in the Workflow of a CronWorkflow with
+// the times of a run. The dashboard's page imports this file, so it must not load the schemas or their library.
 import { isRawNumber } from '#core/base/json-text.ts';
 import type { Fields } from '#core/resources/spec-walk.ts';
 
-/** `{$schedule: time}` in the spec of a run stands for its time. */
+/** `{$schedule: time}` in the spec of a run is a placeholder for its scheduled time. */
 export const scheduleKey = '$schedule';
 
 /** The values of `$schedule`. */
@@ -11,7 +12,7 @@ export interface RunTimes {
   readonly previousTime: string;
 }
 
-/** `workflow` with a time for each `{$schedule: …}`. Undefined if one of them names no time. */
+/** Returns `workflow` with a time in place of each `{$schedule: …}`, or undefined if a placeholder is invalid. */
 export function fillRunTimes(workflow: Fields, times: RunTimes): Fields | undefined {
   const wrong: unknown[] = [];
   const fill = (value: unknown): unknown => {

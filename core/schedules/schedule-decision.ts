@@ -1,3 +1,5 @@
+// The input and output types of `decideSchedule`, the pure function that decides what the CronWorkflow controller does
+// in one reconcile.
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import type { CronWorkflowReason } from '#core/resources/schedules/schedule-reasons.ts';
@@ -16,7 +18,7 @@ export interface ScheduleFacts {
   readonly schedule: CronWorkflow;
   readonly reading: ScheduleReading;
   readonly runs: OwnedRuns;
-  /** What keeps any Workflow from being created. A run that is due waits for its end. */
+  /** What prevents any Workflow from being created. A due run waits until it is resolved. */
   readonly obstacle?: ScheduleState | undefined;
   readonly nowMs: number;
 }
@@ -26,15 +28,15 @@ export interface RunOrder extends RunIdentity {
 }
 
 export interface ScheduleDecision {
-  /** Without the run to start, which `withStarted` adds. */
+  /** The new status, without the run to start, which `withStarted` adds. */
   readonly status: CronWorkflowStatus;
-  /** Absent while the pass only catches up with times that are long past. */
+  /** Absent while the pass is only catching up with times that are long past. */
   readonly state?: ScheduleState;
-  /** At most one run a pass, so that schedules take turns. */
+  /** At most one run per pass, so that schedules are served round-robin. */
   readonly start?: RunOrder;
   readonly cancel?: readonly Workflow[];
   /** The running Workflows because of which a time is skipped. */
   readonly skipsFor?: readonly Workflow[];
-  /** When to decide again, unless something changes before. */
+  /** When to decide again, unless something changes earlier. */
   readonly wakeAtMs: number;
 }

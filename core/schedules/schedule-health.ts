@@ -1,3 +1,5 @@
+// Detects an unhealthy CronWorkflow for its Ready condition: scheduled times are skipped or wait behind an unfinished
+// run (`Skipping`, `Stuck`), or its runs keep failing (`Failing`).
 import { msOf } from '#core/base/iso-date.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -6,11 +8,14 @@ import { counted } from '#core/why/why.ts';
 import type { ScheduleDecision, ScheduleFacts, ScheduleState } from './schedule-decision.ts';
 import { runningOf } from './ended-runs.ts';
 
-/** A run that is only slower than its schedule is frequent is what `overlap` is for. A stuck one takes this much longer. */
+/**
+ * A run counts as stuck once it has taken this many times as long as earlier runs. Merely outlasting the schedule's
+ * interval is normal, and is what `overlap` is for.
+ */
 const timesUsual = 2;
 const leastStuckMs = 30_000;
 
-/** Adds what the times alone do not show: that they pass behind an unfinished run, or that the runs all fail. */
+/** Adds the schedule's health to a decision. */
 export function withHealth(decision: ScheduleDecision, facts: ScheduleFacts): ScheduleDecision {
   const { behind: _, ...rest } = decision.status;
   const run = blockingRun(decision.status, facts);
@@ -49,7 +54,10 @@ function overlapsOf({ skips = [] }: CronWorkflowStatus = {}): number {
   return skips.find(({ reason }) => reason === 'Overlap')?.count ?? 0;
 }
 
-/** While no time is lost, only earlier runs can tell that this one takes too long. */
+/**
+ * Returns when the run will count as stuck. As long as no time has been skipped, only earlier runs can show that it
+ * takes too long.
+ */
 function stuckAt({ metadata }: Workflow, skipped: number, { runs, schedule }: ScheduleFacts): number {
   const tookMs = runs.present.flatMap(({ metadata: { creationTimestamp }, status }) =>
     status?.state === 'Succeeded' ? [msOf(status.finishedAt ?? '') - msOf(creationTimestamp) || 0] : [],
@@ -60,7 +68,10 @@ function stuckAt({ metadata }: Workflow, skipped: number, { runs, schedule }: Sc
   return beganMs + Math.max(leastStuckMs, usualMs * timesUsual);
 }
 
-/** For a schedule that keeps no successful run. The run before this one had ended when this one began. */
+/**
+ * An upper bound for the duration of the previous run, for a schedule that retains no successful run. That run had
+ * ended when this one began.
+ */
 function longestPossibleMs(beganMs: number, { lastSuccess, lastOutcome }: CronWorkflowStatus = {}): number {
   return lastSuccess === undefined || lastOutcome === undefined ? 0 : beganMs - msOf(lastOutcome.time);
 }

@@ -1,15 +1,17 @@
+// Links a Workflow to the CronWorkflow and the scheduled time for which it was created, through its name, labels and
+// annotations. Also has the check that prevents a scheduled time from running twice.
 import { chanceOf } from '#core/base/chance.ts';
 import { defined } from '#core/base/defined.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 
-/** On each Workflow of a schedule: the name of that schedule. */
+/** The label on each Workflow of a schedule. Its value is the name of the schedule. */
 export const scheduleLabel = 'arpeggio.dev/cron-workflow';
 export const scheduledForAnnotation = 'arpeggio.dev/scheduled-for';
 export const backfillAnnotation = 'arpeggio.dev/backfill';
 
-/** Which run of a schedule this is. Times are texts of `utcText`. */
+/** Identifies a run of a schedule. Times are in the format of `utcText`. */
 export interface RunIdentity {
   readonly time: string;
   /** The generation of its backfill, if it belongs to one. */
@@ -21,8 +23,9 @@ export interface ScheduledRun extends RunIdentity {
 }
 
 /**
- * The name of a run's Workflow, such as `nightly-20270131-020000-k3x9ab`. Every operator finds the same name. The last
- * part tells schedules apart whose names begin alike, or that follow each other under one name.
+ * Returns the name of a run's Workflow, such as `nightly-20270131-020000-k3x9ab`. Every operator computes the same
+ * name. The suffix distinguishes schedules whose names have the same prefix, and a schedule that was recreated under
+ * the same name.
  */
 export function runName({ schedule, time, backfill }: ScheduledRun): string {
   const stem = schedule.name.slice(0, 34).replace(/[-.]+$/, '');
@@ -42,7 +45,7 @@ export function runMetadata({ metadata, spec }: CronWorkflow, run: RunIdentity) 
   };
 }
 
-/** Undefined for a Workflow that no schedule made. A copy under another name is such a Workflow. */
+/** Returns undefined for a Workflow that no schedule has created, including a copy under another name. */
 export function scheduledRunOf({ metadata }: Pick<Workflow, 'metadata'>): ScheduledRun | undefined {
   const { [scheduledForAnnotation]: time, [backfillAnnotation]: backfill } = metadata.annotations ?? {};
   const schedule = metadata.ownerReferences?.find((owner) => owner.kind === 'CronWorkflow');
@@ -54,7 +57,7 @@ export function scheduledRunOf({ metadata }: Pick<Workflow, 'metadata'>): Schedu
 /**
  * Whether a Workflow of a schedule must not begin yet. Its name alone cannot prevent a second run, because a Workflow
  * may be deleted, and a stalled operator may then create it again. So it begins only when the status of its schedule
- * lists its UID. The write that lists it also moves the cursor, and the API server accepts only one such write.
+ * lists its UID. The write that lists it also advances the cursor, and the API server accepts only one such write.
  */
 export function awaitsItsSchedule(workflow: Workflow, scheduleAt: (key: string) => CronWorkflow | undefined): boolean {
   const run = workflow.status === undefined ? scheduledRunOf(workflow) : undefined;

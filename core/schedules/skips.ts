@@ -1,13 +1,15 @@
+// Records the scheduled times of a CronWorkflow that get no run: counts them by reason in `status.skips`, and advances
+// the cursor past them.
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { utcText } from './time-text.ts';
 
 /**
- * A pass looks at this many times at most. After a long outage of a frequent schedule the rest follows in further
- * passes, so that no schedule keeps the operator's thread.
+ * Maximum number of scheduled times that one pass handles. After a long outage, a frequent schedule catches up over
+ * several passes, so that it does not block the operator's event loop.
  */
 export const timesPerPass = 5_000;
 
-/** Counts times as skipped, and moves the cursor past them. They must be the next ones after the cursor. */
+/** Counts times as skipped, and advances the cursor past them. They must be the next times after the cursor. */
 export function withSkipped(
   status: CronWorkflowStatus,
   times: readonly number[],

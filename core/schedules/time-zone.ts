@@ -1,3 +1,6 @@
+// The UTC offsets and daylight saving changes of a named time zone, for evaluating cron expressions. They come from
+// Node's `Intl` database and are cached per day.
+
 const dayMs = 86_400_000;
 
 /** A moment at which the clocks of a zone are set forward or back. */
@@ -8,11 +11,14 @@ export interface ClockChange {
   readonly byMs: number;
 }
 
-/** The offsets of one zone from UTC, by the database that comes with Node. No zone changes its clocks twice in a day. */
+/** One time zone. Assumes that no zone changes its clocks twice in a day. */
 export class TimeZone {
   static readonly #known = new Map<string, TimeZone>();
   readonly #format: Intl.DateTimeFormat;
-  /** By the days since 1970: the offset at midnight UTC, and the change until the next midnight. Intl is slow. */
+  /**
+   * Caches, because `Intl` is slow. Keyed by days since 1970: the offset at midnight UTC, and the clock change before
+   * the next midnight.
+   */
   readonly #midnights = new Map<number, number>();
   readonly #changes = new Map<number, ClockChange>();
 
@@ -32,14 +38,14 @@ export class TimeZone {
     }
   }
 
-  /** What the clocks of the zone show at this moment, minus what those of UTC show. */
+  /** Returns local time minus UTC at this moment. */
   offsetMsAt(ms: number): number {
     const day = Math.floor(ms / dayMs);
     const change = this.#changeOn(day);
     return this.#atMidnight(day) + (change !== undefined && change.atMs <= ms ? change.byMs : 0);
   }
 
-  /** The first change after one moment, up to and including another. */
+  /** Returns the first clock change after `afterMs`, up to and including `throughMs`. */
   changeIn(afterMs: number, throughMs: number): ClockChange | undefined {
     for (let day = Math.floor(afterMs / dayMs); day * dayMs < throughMs; day += 1) {
       const change = this.#changeOn(day);
@@ -57,7 +63,7 @@ export class TimeZone {
     return change;
   }
 
-  /** The first second of the day that no longer has this offset. */
+  /** Finds by bisection the first second of the day that no longer has this offset. */
   #endOf(offsetMs: number, day: number): number {
     let [low, high] = [day * 86_400, (day + 1) * 86_400];
     while (high - low > 1) {

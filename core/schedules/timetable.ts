@@ -1,3 +1,5 @@
+// Validates the timing of a CronWorkflow (cron expressions or an interval, and a time zone), and compiles it into a
+// timetable: a function that returns the next scheduled time.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
@@ -11,7 +13,7 @@ import { TimeZone } from './time-zone.ts';
 /** The times of a schedule. All of them are whole seconds. */
 export interface Timetable {
   readonly zone: TimeZone;
-  /** The first time after this moment. Undefined if there is none. */
+  /** Returns the first time after this moment, or undefined if there is none. */
   readonly after: (ms: number) => number | undefined;
 }
 
@@ -19,7 +21,7 @@ type Read<T> = Result<T, readonly SpecProblem[]>;
 
 const refused = (path: string, message: string) => fail([{ path, message }]);
 
-/** The fields of a spec that decide its times. */
+/** Picks the fields of a spec that determine its times. */
 export function timingOf({ cron, every, offset, timeZone, days, clockChanges }: Timing): Timing {
   return defined({ cron, every, offset, timeZone, days, clockChanges });
 }
@@ -43,7 +45,7 @@ export function readTimetable(timing: Timing): Read<Timetable> {
   return ok({ zone, after });
 }
 
-/** Remembers the last answer, so that a rare line is not searched again for each time of a frequent one. */
+/** Caches the last result, so that a rare cron expression is not evaluated again for each time of a frequent one. */
 function remembering(rule: CronRule): Timetable['after'] {
   let last: { readonly afterMs: number; readonly nextMs: number | undefined } | undefined;
   return (afterMs) => {
@@ -53,10 +55,12 @@ function remembering(rule: CronRule): Timetable['after'] {
   };
 }
 
-/** The names of three letters in the time zone database. */
+/** The three-letter names that the time zone database has. */
 const shortZones = new Set('CET EET EST GMT HST MET MST PRC ROC ROK UCT UTC WET'.split(' '));
 
-/** Node knows further ones, and picks one of their meanings: its BST is in Bangladesh, and its AST in Alaska. */
+/**
+ * Node accepts further abbreviations and picks one of their meanings: its BST is in Bangladesh, and its AST in Alaska.
+ */
 function isAbbreviation(name: string): boolean {
   return /^[a-z]{3}$/i.test(name) && !shortZones.has(name.toUpperCase());
 }
@@ -102,7 +106,7 @@ function readInterval({ every = '', offset = '0s' }: Timing, zone: TimeZone): Re
   return ok({ zone, after: (ms) => (Math.floor((ms - offsetMs) / everyMs) + 1) * everyMs + offsetMs });
 }
 
-/** The first times after one moment, up to and including another. */
+/** Returns the first times after `afterMs`, up to and including `throughMs`. */
 export function timesIn(
   { after }: Timetable,
   { afterMs, throughMs, most }: { readonly afterMs: number; readonly throughMs: number; readonly most: number },
@@ -113,7 +117,7 @@ export function timesIn(
   return times;
 }
 
-/** The last time before this moment. It is found by searching forwards, so it agrees with `after`. */
+/** Returns the last time before this moment. It is found by searching forwards, so it agrees with `after`. */
 export function timeBefore({ after }: Timetable, ms: number): number | undefined {
   const hasOne = (backMs: number): boolean => (after(ms - backMs) ?? Infinity) < ms;
   let [short, long] = [0, 1_000];

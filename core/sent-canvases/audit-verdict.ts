@@ -1,4 +1,5 @@
-// Decides what the audit does about a live worker-driven run. A takeover is always safe, and only costs more.
+// Decides what the operator's audit does with a live worker-driven run: conclude it, leave it to its workers, or take
+// it over into the engine. A takeover is always safe, and only costs more.
 import type { AttemptNote } from '#core/attempts/attempt-note.ts';
 import { endsStep, goesOn } from '#core/workflow/decide/observe-note.ts';
 import { isComplete, sentAtMsOf, type RecordedStep, type RunRecord } from './run-record.ts';
@@ -6,13 +7,13 @@ import { isComplete, sentAtMsOf, type RecordedStep, type RunRecord } from './run
 export interface RunSurroundings {
   /** Whether a client has revoked this id. */
   readonly isRevoked: (id: string) => boolean;
-  /** Whether a TaskQueue has this name on the wire. */
+  /** Whether a TaskQueue has this queue name in the broker. */
   readonly hasQueue: (queue: string) => boolean;
 }
 
 /**
- * `Ending`: the engine will end the run soon after the takeover. `Continuing`: it may drive it for long. `Inspect`: the
- * record shows nothing unusual, so its steps in flight are next.
+ * `Ending`: take the run over; the engine will end it soon. `Continuing`: take it over; the engine may drive it for a
+ * long time. `Inspect`: the record shows nothing unusual, so check its steps in flight next.
  */
 export type RecordVerdict = 'Finish' | 'Cancel' | 'Ending' | 'Continuing' | 'Inspect' | 'Deferred';
 
@@ -33,21 +34,28 @@ function judgeComplete({ owner, isCancelled }: RunRecord): RecordVerdict {
   return owner === 'Operator' && !isCancelled ? 'Ending' : 'Finish';
 }
 
-/** What the result store has about a step in flight. */
+/** What the result store holds for a step in flight. */
 export interface StepEvidence {
   readonly note: AttemptNote | undefined;
   readonly hasEnded: boolean;
-  /** A worker has claimed a step before it a moment ago and stored no result yet, so it may still be sending this one. */
+  /**
+   * A worker has just claimed the end of a preceding step and not yet stored its result, so it may still be publishing
+   * this one.
+   */
   readonly isBeingSent: boolean;
 }
 
 /**
- * `Running`: a worker says that it has the task. `Sending`: its message may not exist yet. `Silent`: its message has to be in the broker. `Unclaimed`: it has ended,
- * and its claim is late or will never come. `Overdue`: it has passed a limit that the engine enforces.
+ * The audit's finding for one step.
+ * - `Running`: a worker reports that it has the task.
+ * - `Sending`: its message may not exist yet.
+ * - `Silent`: no worker reports it, so its message should be in the broker.
+ * - `Unclaimed`: it has ended, and its claim is late or will never come.
+ * - `Overdue`: it has exceeded a limit that the engine enforces.
  */
 export type StepVerdict = 'Running' | 'Sending' | 'Silent' | 'Unclaimed' | 'Overdue';
 
-/** Workers enforce most limits themselves, and get this long to do so. */
+/** Workers enforce most limits themselves, and get this much extra time to do so. */
 const OVERDUE_GRACE_MS = 2_000;
 
 export function judgeStep(record: RunRecord, step: RecordedStep, evidence: StepEvidence, nowMs: number): StepVerdict {
@@ -55,7 +63,8 @@ export function judgeStep(record: RunRecord, step: RecordedStep, evidence: StepE
   const { timeLimitMs = Infinity } = step;
   if (hasEnded || endsStep(note)) return 'Unclaimed';
   if (note?.attempt === 'Begun') return nowMs - note.beganAtMs > timeLimitMs + OVERDUE_GRACE_MS ? 'Overdue' : 'Running';
-  // Only the engine can follow the tasks of a replacement, so it gets a run whose replacement takes long.
+  // Only the engine can follow the tasks of a replacement (`self.replace`), so it takes over a run whose replacement is
+  // slow.
   if (goesOn(note)) return 'Unclaimed';
   return isBeingSent ? 'Sending' : judgeWaiting(record, step, nowMs);
 }
@@ -64,7 +73,10 @@ function judgeWaiting(record: RunRecord, step: RecordedStep, nowMs: number): Ste
   return nowMs - sentAtMsOf(record, step) > (step.expiresMs ?? Infinity) + OVERDUE_GRACE_MS ? 'Overdue' : 'Silent';
 }
 
-/** Runs wait for capacity in the engine in the order of those that need the same queues, any of which may be stuck. */
+/**
+ * The key of the backlog in which a run waits for capacity in the engine. Only runs that need the same queues wait
+ * behind each other, because any queue may be stuck.
+ */
 export function backlogQueueOf(queues: readonly string[]): string {
   return [...new Set(queues)].sort().join(',');
 }

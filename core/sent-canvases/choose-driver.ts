@@ -1,4 +1,6 @@
-// Chooses how a sent canvas runs. The operator and the TypeScript client call it, and `arpeggio_celery` has the same rules.
+// Decides whether a sent canvas is driven by its workers, which send each next step as in Celery, or by the operator's
+// engine. Only small, simple canvases qualify for the former. The operator and the TypeScript client call this, and
+// `arpeggio_celery` has the same rules.
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { utf8Length } from '#core/base/utf8-length.ts';
@@ -8,9 +10,9 @@ import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import type { DrivenQueue } from './direct-rule.ts';
 import { stagesOf, tasksOfStages, type Stage } from './stages.ts';
 
-/** Where a task goes, if the workers there continue canvases. */
+/** The route of a task whose queue has workers that can drive a run. */
 export interface DrivenRoute extends DrivenQueue {
-  /** The name of the queue on the wire. */
+  /** The queue's name in the broker. */
   readonly queue: string;
 }
 
@@ -29,16 +31,19 @@ export type Driver =
 
 const engine = { driver: 'Engine' } as const;
 
-/** AMQP has the id of a message in a short string. */
+/** AMQP stores the id of a message in a short string. */
 const MAX_ID_BYTES = 255;
 
-/** The engine refuses a later start, and says why. */
+/** A canvas with a longer delay goes to the engine, which rejects it with an explanation. */
 const MAX_DELAY_MS = 365 * 86_400_000;
 
 /** Base64 and the headers make a message longer than its canvas. */
 const MAX_MESSAGE_BYTES = 4 * limits.smallRunBytes;
 
-/** Whether a canvas may live as a record: while workers drive it, or while it waits for capacity in the engine. */
+/**
+ * Whether a canvas may be stored as the record of a worker-driven run: while workers drive it, or while it waits for
+ * capacity in the engine.
+ */
 export function isSmallCanvas({ root }: Canvas, { deadline }: DriverFacts['settings'], messageBytes: number): boolean {
   if (messageBytes > MAX_MESSAGE_BYTES || deadline !== undefined) return false;
   const all = elementsIn(root);
@@ -58,7 +63,7 @@ export function chooseDriver(canvas: Canvas, { bytes, settings, nowMs, routeOf }
   return { driver: 'Workers', stages, queues: new Map(tasks.map((task, at) => [task, routes[at]?.queue ?? ''])) };
 }
 
-/** An app's own result store may lose the count of a chord, and only the engine copies other results to it. */
+/** An app's own result backend may lose the count of a chord, and only the engine copies other results to it. */
 function needsResultCopies({ sent }: Canvas, stages: readonly Stage[], routes: readonly DrivenRoute[]): boolean {
   const own = routes.filter(({ hasOwnResults }) => hasOwnResults === true).length;
   const hasChord = stages.slice(0, -1).some(({ isGroup }) => isGroup);
@@ -66,15 +71,15 @@ function needsResultCopies({ sent }: Canvas, stages: readonly Stage[], routes: r
 }
 
 /**
- * A worker calls an errback of its own Celery app in place. Any other errback becomes a plain message, which lacks the
- * exception and is not sent again if it is lost. The engine's message has neither fault.
+ * A worker calls an errback of its own Celery app directly. Any other errback becomes a plain message, which lacks the
+ * exception and is not sent again if it is lost. The engine's carrier has neither problem.
  */
 function needsErrbackCarriers(stages: readonly Stage[], routes: readonly DrivenRoute[]): boolean {
   const hasErrbacks = stages.some(({ tasks }) => tasks.some(({ errbacks }) => errbacks.length > 0));
   return hasErrbacks && routes.some(({ app }) => app === undefined || app !== routes[0]?.app);
 }
 
-/** Whether each id that the client gave can be the id of its task's message. */
+/** Whether each client id can serve as the id of its task's message. */
 function hasUsableIds({ sent }: Canvas, stages: readonly Stage[]): boolean {
   const ids = tasksOfStages(stages).flatMap(({ task }) => task.sent?.id ?? []);
   const isUsable = (id: string): boolean =>

@@ -1,5 +1,6 @@
-// Prepares a canvas of the TypeScript client for direct sending. It reads the canvas with the operator's own translation, so
-// the steps have the indexes, queues and options that the engine finds if it takes the run over.
+// Prepares a worker-driven run in the TypeScript client: the record and the first messages, which the client then sends
+// without the operator. It reads the canvas with the operator's own translation, so the steps have the same indexes,
+// queues and options if the engine takes the run over.
 import { defined } from '#core/base/defined.ts';
 import { JsonPart } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -57,7 +58,7 @@ export class DirectPlanner {
     return { drafts, chords, meta: { uid: context.uid, id, taskQueue: this.rule.taskQueue, ...own, ...declared } };
   }
 
-  /** Undefined for a canvas that the operator will refuse, or warn about. */
+  /** Undefined for a canvas that the operator would reject or warn about. */
   #read(message: Omit<TaskMessageDraft, 'deliveryTag'>, { servesHighestFirst }: DirectContext): Canvas | undefined {
     const { id, argsText, parentId, headers = new Map<string, JsonText>() } = message;
     const [signature] = JsonPart.of(argsText).items() ?? [];

@@ -1,5 +1,6 @@
-// Chooses the successes of worker-driven runs that the history in Redis records. That history keeps only the latest runs, so
-// a flood of successes would push out every failure within seconds, and an entry costs more CPU time than the rest of a run.
+// Samples which successful worker-driven runs are recorded in the history in Redis. The history keeps only the latest
+// runs, so a flood of successes would evict every failure within seconds, and an entry costs more CPU time than the
+// rest of a run.
 
 /** Up to this rate every success is recorded. */
 const COMPLETE_PER_SECOND = 100;
@@ -13,8 +14,8 @@ export class HistorySample {
   readonly #kinds = new Set<string>();
 
   /**
-   * Whether to record this success. The further the last second exceeded the complete rate, the fewer are recorded in this
-   * one. The first run of each `kind` in a second is preferred, so that a flood hides no rare canvas.
+   * Whether to record this success. The more the previous second exceeded `COMPLETE_PER_SECOND`, the fewer are recorded
+   * in this one. The first run of each `kind` in a second is preferred, so that a flood hides no rare canvas.
    */
   includes(kind: string, nowMs: number): boolean {
     this.#advanceTo(Math.floor(nowMs / 1_000));

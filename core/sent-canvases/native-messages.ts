@@ -1,5 +1,6 @@
-// Writes a worker-driven run in Celery's own form: the first messages, which carry the other steps in `chain` and `chord`.
-// Each step has the ids and headers that the engine gives to a first attempt, so the engine can take the run over at any point.
+// Builds the first messages of a worker-driven run in Celery's native form, with the remaining steps embedded in
+// `chain` and `chord`. Each step has the ids and headers that the engine would give its first attempt, so the engine
+// can take the run over at any point.
 import { defined } from '#core/base/defined.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import { arrayOf, objectOf, quote } from '#core/base/json-span.ts';
@@ -25,21 +26,21 @@ export interface RunStart extends Omit<Extract<Driver, { driver: 'Workers' }>, '
   readonly uid: string;
   /** Whether the sender reads the result under the id of the canvas. */
   readonly readsResult: boolean;
-  /** The given ids of the tasks for which the app keeps no result. */
+  /** The client ids of the tasks for which the app stores no result. */
   readonly ignoredResults?: readonly string[];
   readonly servesHighestFirst: boolean;
   readonly nowMs: number;
   /** A fresh UUID at every call. */
   readonly newId: () => string;
   readonly origin: string;
-  /** Names the place of a step in the trace of the run. Absent: the tasks get the sender's headers. */
+  /** Provides the trace headers for each step of the run. Absent: the tasks get the sender's headers. */
   readonly trace?: { headersOf(id: TaskId): TraceHeaders } | undefined;
 }
 
 export interface NativeRun extends Pick<RecordMeta, 'steps' | 'resultBy'> {
   /** One for each task of the first stage, in its order. */
   readonly drafts: readonly TaskMessageDraft[];
-  /** The size of a first chord must be stored before the drafts are sent. */
+  /** If the run starts with a chord, its size must be stored before the drafts are published. */
   readonly chords: ReadonlyMap<string, ChordHeader>;
 }
 
@@ -54,7 +55,7 @@ export function nativeRunOf(start: RunStart): NativeRun {
     const parentId = stages[0]?.tasks[at]?.task.sent?.parentId ?? canvas.sent?.parentId ?? null;
     return { ...draft, parentId };
   });
-  // No worker sees the list of a last group's results.
+  // If the canvas ends with a group, no worker sees the list of its results, so the operator stores it.
   const resultBy = stages.at(-1)?.isGroup === true ? 'Operator' : 'Workers';
   return { drafts, chords: applied.value.chords, steps: stepsOf(start), ...(readsResult ? { resultBy } : {}) };
 }
@@ -138,7 +139,7 @@ function memberSignature(member: StageTask, fields: ResultFields, start: RunStar
 function stepSignature({ index, task }: PlannedTask, fields: ResultFields, start: RunStart): Signature {
   const { uid, trace } = start;
   const [encodedId, givenId] = [encodedIdOf(uid, index), task.sent?.id];
-  // Our headers stand first, for readers that search the text of a message.
+  // Arpeggio's headers come first, for readers that search the raw text of a message.
   const headers = new Map<string, JsonText>()
     .set(keyHeader, quote(`${uid}/${index}/0`))
     .set(canvasHeader, encodeCanvasHeader({ uid, ...fields }));
@@ -150,7 +151,7 @@ function stepSignature({ index, task }: PlannedTask, fields: ResultFields, start
 
 interface Identity {
   readonly id: string | undefined;
-  /** They count before those of the client, which are added to this map. */
+  /** These take precedence over the client's headers, which are added to this map. */
   readonly headers: Map<string, JsonText>;
   readonly storesResult?: true;
 }
@@ -164,14 +165,14 @@ function taskSignature(task: TaskElement, { id, headers, storesResult }: Identit
   options.set(preparedOption, 'true' as JsonText);
   if (headers.size > 0) options.set('headers', objectOf(headers));
   if (storesResult) options.set('ignore_result', 'false' as JsonText);
-  // The arguments of a sent canvas never name results, so each is one text.
+  // The arguments of a sent canvas never refer to results, so each is plain JSON text.
   const [argsText, kwargsText] = [arrayOf(task.args as readonly JsonText[]), task.kwargs as JsonText];
   return { task: task.task, argsText, kwargsText, options, subtaskType: null, immutable: task.immutable };
 }
 
 function addClientHeaders(headers: Map<string, JsonText>, task: TaskElement, canvas: Canvas): void {
   for (const [name, text] of joinedHeaders(canvas.sent?.headers, task.sent?.headers)) {
-    // The sender of a group writes its two headers.
+    // Whoever publishes a group sets these two headers.
     if (!headers.has(name) && name !== 'group' && name !== 'group_index') headers.set(name, text);
   }
 }

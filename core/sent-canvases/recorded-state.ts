@@ -1,4 +1,5 @@
-// Derives the engine's state of a worker-driven run from its claims and from what its workers have stored.
+// Reconstructs the engine's state for a worker-driven run from its record of claims and from the results that its
+// workers stored. Used to show the run's status and to take the run over.
 import { defaultPayloadLimits, type PayloadLimits } from '#core/base/payload-limits.ts';
 import { run48Of } from '#core/base/task-id.ts';
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
@@ -14,22 +15,28 @@ import { finalSteps, hasSucceeded, isSent, RESULT_DEADLINE_MS, sentAtMsOf, wireI
 import type { RecordedStep, RunRecord } from './run-record.ts';
 import { firstRoundOf, type RunDetails } from './stored-status.ts';
 
-/** The note of a worker also says when it began the task. */
+/** A worker's attempt event also says when it started the task. */
 export type StepObservation = Observation & { readonly beganAtMs?: number };
 
 export interface RecordFacts {
   readonly record: RunRecord;
   readonly plan: Plan;
-  /** What the results and the notes of its steps say. */
+  /** What the results and attempt events of its steps report. */
   readonly seen: readonly StepObservation[];
-  /** By the clock of its Redis. */
+  /** By the clock of the run's Redis. */
   readonly nowMs: number;
   readonly payloadLimits?: PayloadLimits;
-  /** Those of `failedChordsOf` whose body has no result, so that no worker may have called their errbacks. Default: none. */
+  /**
+   * The chords from `failedChordsOf` whose body has no result yet, so their errbacks may not have been called. Default:
+   * none.
+   */
   readonly openChords?: readonly FailedChord[];
 }
 
-/** A failed header with errbacks. The last member to report calls those, and then stores the failure under `bodyId`. */
+/**
+ * A failed chord header with errbacks. The last member to report calls them, and then stores the failure under
+ * `bodyId`.
+ */
 export interface FailedChord {
   readonly group: number;
   readonly bodyId: string;
@@ -37,11 +44,14 @@ export interface FailedChord {
 
 export interface RecordedState extends Pick<RunDetails, 'workers' | 'reports'> {
   readonly stored: StoredRun;
-  /** When the steps that have begun were sent, in ticks. Their slots have the time of that begin. */
+  /** When each started step was sent, in ticks. Its slot holds the start time instead. */
   readonly sentTimes: readonly (readonly [step: number, atTicks: number])[];
 }
 
-/** The engine decides about a revoked, lost or oversized result itself: it looks at more than that result. */
+/**
+ * The observations that are applied here. The engine decides about a revoked, lost or oversized result itself, because
+ * that takes more than the result.
+ */
 const ordinaryObservations: ReadonlySet<Observation['seen']> = new Set([
   'Succeeded',
   'Failed',
@@ -51,8 +61,8 @@ const ordinaryObservations: ReadonlySet<Observation['seen']> = new Set([
 ]);
 
 /**
- * Each step that a worker or the sender has sent is in flight or has ended, and all others wait for the engine. The claims
- * say which those are. Results supply values and failures, and may be missing.
+ * Every step that a worker or the client has sent is in flight or has ended, and all others wait for the engine. The
+ * claims say which is which. Results supply values and failures, and may be missing.
  */
 export function recordedState(facts: RecordFacts): RecordedState {
   const { record, plan, nowMs, payloadLimits = defaultPayloadLimits } = facts;
@@ -81,7 +91,7 @@ export function recordedState(facts: RecordFacts): RecordedState {
   return { stored, sentTimes, ...detailsIn(seen) };
 }
 
-/** Gives each slot the time at which its step began or ended, in place of the time of this decision. */
+/** Sets each slot to the time at which its step started or ended, instead of the time of this decision. */
 function setTimes({ record, seen }: RecordFacts, slots: Slots): void {
   const setTime = (step: number, atMs: number): void =>
     change(slots, step, { atTicks: ticksSince(record.sentAtMs, atMs) });
@@ -91,7 +101,7 @@ function setTimes({ record, seen }: RecordFacts, slots: Slots): void {
     if (['Succeeded', 'Failed'].includes(slotStateAt(slots, step))) setTime(step, atMs);
 }
 
-/** A limit on waiting counts from the time in the slot, so a step with such a limit gets the time at which it is due. */
+/** A wait limit counts from the time in the slot, so a step with such a limit gets the time at which it is due. */
 function publishedSlot({ record, plan }: RecordFacts, step: RecordedStep): Slot {
   const planned = plan.steps[step.step];
   const dueAtMs = planned?.kind === 'Task' && countsFromDue(planned) ? dueAtMsOf(record, step, planned) : 0;
@@ -104,7 +114,7 @@ function dueAtMsOf(record: RunRecord, step: RecordedStep, { etaMs, countdownMs =
   return etaMs ?? sentAtMsOf(record, step) + countdownMs;
 }
 
-/** A claimed success stands, because what follows it may be running. */
+/** A claimed success is final, because the steps that follow it may already be running. */
 function agreesWithClaims(record: RunRecord, sent: readonly RecordedStep[], { step, seen }: Observation): boolean {
   return sent.some((each) => each.step === step) && (seen !== 'Failed' || !hasSucceeded(record, step));
 }
@@ -173,7 +183,7 @@ function change(slots: Slots, step: number, fields: Partial<Slot>): void {
   writeSlot(slots, step, { ...readSlot(slots, step), ...fields });
 }
 
-/** For readers: a step whose message waits for its countdown or eta is shown as scheduled. */
+/** For display only: a step whose message waits for its countdown or eta is shown as scheduled. */
 export function withSchedule(stored: StoredRun, { record, plan, nowMs }: Omit<RecordFacts, 'seen'>): StoredRun {
   const slots = stored.slots.slice();
   for (const each of record.steps) {

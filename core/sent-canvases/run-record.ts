@@ -1,5 +1,5 @@
-// The record of a worker-driven run: what its sender wrote, and the claims of its workers. It is stored, and Python writes
-// it too: add fields, but never change their meaning.
+// The Redis record of a worker-driven run: the steps that its sender listed, and the claims of its workers. The format
+// is stored, and Python writes it too: add fields, but never change their meaning.
 import { encodeTaskId, run48Of, type TaskId } from '#core/base/task-id.ts';
 import type { DeclaredOptions } from '#core/from-celery/declared-options.ts';
 import type { StepOutcome } from './step-claim.ts';
@@ -8,16 +8,18 @@ import type { StepOutcome } from './step-claim.ts';
 export interface RecordedStep {
   /** Its index in the plan of the run. */
   readonly step: number;
-  /** The id that the client gave. Without one, the message has the encoded id. */
+  /** The client id. Without one, the message has the encoded id. */
   readonly id?: string;
-  /** The name of its queue on the wire. */
+  /** The name of its queue in the broker. */
   readonly queue: string;
-  /** The steps after whose success it is sent. Empty for those that the sender sends. */
+  /** The steps that must succeed before it is sent. Empty for the first steps, which the sender publishes. */
   readonly needs: readonly number[];
   readonly isCallback?: true;
-  /** The app keeps no result for it. One is stored all the same until the run has succeeded, for a retry or a repair. */
+  /**
+   * Set if the app stores no result for it. One is stored anyway until the run has succeeded, for a retry or a repair.
+   */
   readonly ignoresResult?: true;
-  /** It is overdue when it has waited for this long, or has run for `timeLimitMs`. */
+  /** The step is overdue once it has waited for `expiresMs`, or has run for `timeLimitMs`. */
   readonly expiresMs?: number;
   readonly timeLimitMs?: number;
 }
@@ -32,9 +34,9 @@ export interface RecordMeta {
   readonly steps: readonly RecordedStep[];
   /** Who stores the result under the id of the canvas. Absent if the sender does not read it. */
   readonly resultBy?: 'Workers' | 'Operator';
-  /** What the workers had declared about its tasks when it was sent. */
+  /** The default options that the workers had declared for its tasks when it was sent. */
   readonly declared?: DeclaredOptions;
-  /** How long it is kept after its end. Default: as its TaskQueue says. */
+  /** How long the record is retained after the run's end. Default: as its TaskQueue says. */
   readonly ttlMs?: number;
 }
 
@@ -48,14 +50,17 @@ export interface RunRecord extends RecordMeta {
   readonly name: string;
   /** By the clock of Redis. */
   readonly sentAtMs: number;
-  /** `Operator`: no claim is granted any more. `Finished`: the run has succeeded and was audited. */
+  /**
+   * `Workers`: workers drive the run. `Operator`: it was taken over, and no further claim is granted. `Finished`: it
+   * has succeeded and was audited.
+   */
   readonly owner: 'Workers' | 'Operator' | 'Finished';
-  /** Whether it was promised a Workflow. */
+  /** Whether the run has been promised a Workflow (promotion). */
   readonly isOwed: boolean;
   /** Whether a user has asked to cancel it. */
   readonly isCancelled: boolean;
   readonly claims: ReadonlyMap<number, RecordedClaim>;
-  /** The `arpeggio.run` message of the canvas. Empty unless the reader asked for it. */
+  /** The `arpeggio.run` message of the canvas. Empty unless the reader requested it. */
   readonly message: string;
 }
 
@@ -108,7 +113,7 @@ export function lastClaimAtMs({ claims, sentAtMs }: RunRecord): number {
   return Math.max(sentAtMs, ...[...claims.values()].map(({ atMs }) => atMs));
 }
 
-/** The ids of the results that Celery would not have kept. They go when the run has succeeded. */
+/** The ids of the results that Celery would not have stored. They are deleted when the run has succeeded. */
 export function surplusResultIds({ uid, steps }: RecordMeta): readonly string[] {
   return steps.flatMap(({ id, step, ignoresResult }) => {
     if (id === undefined) return [];

@@ -1,4 +1,5 @@
-// Reads a canvas as the sequence of stages that Celery's own fields can carry, if it has such a shape.
+// Flattens a sent canvas into a sequence of stages, each one task or one flat group. Only a canvas of that shape fits
+// into Celery's own `chain` and `chord` fields, and so can be driven by workers.
 import { limits } from '#core/base/limits.ts';
 import type { Canvas, Element, TaskElement } from '#core/canvas/element.ts';
 import { elementsIn } from '#core/canvas/inner-elements.ts';
@@ -11,7 +12,7 @@ export interface PlannedTask {
 
 export interface StageTask extends PlannedTask {
   readonly callbacks: readonly PlannedTask[];
-  /** Those that its worker calls. */
+  /** The errbacks that its worker calls. */
   readonly errbacks: readonly TaskElement[];
 }
 
@@ -34,7 +35,7 @@ export function stagesOf({ root, finally: last, sent }: Canvas): readonly Stage[
   if (hasWorkerErrbacks && !all.every(({ linkError }) => linkError.every(isBareTask))) return undefined;
   const planned = (task: TaskElement): PlannedTask => ({ index: all.indexOf(task), task });
   const parts = partsOf(root, []);
-  // An element that stands in two places would have one index.
+  // An element that occurs twice would get only one index.
   if (parts === undefined || new Set(parts.flatMap(tasksOfPart)).size < parts.flatMap(tasksOfPart).length)
     return undefined;
   if (parts.some(({ isGroup }, at) => isGroup && parts[at + 1]?.isGroup === true)) return undefined;
@@ -51,7 +52,7 @@ export function stagesOf({ root, finally: last, sent }: Canvas): readonly Stage[
 interface Part {
   readonly isGroup: boolean;
   readonly tasks: readonly TaskElement[];
-  /** Those of the elements that end with this part. */
+  /** The callbacks of the enclosing elements that end with this part. */
   readonly callbacks: readonly TaskElement[];
 }
 
@@ -90,7 +91,7 @@ function isBareTask(element: Element): element is TaskElement {
   return element.kind === 'Task' && element.link.length + element.linkError.length === 0;
 }
 
-/** Whether the element has no option that only the engine implements. */
+/** Whether the element avoids all options that only the engine implements. */
 function isPlain(element: Element): boolean {
   if (element.kind === 'Map' || (element.when ?? element.dependsOn) !== undefined) return false;
   if (element.kind === 'Task') return (element.cache ?? element.retry) === undefined;

@@ -1,5 +1,6 @@
-// The claim by which a worker wins the right to send what follows a step of a worker-driven run. The operator takes a run
-// over by refusing all further claims, so each step is sent either by a worker or by the engine.
+// The claim protocol of worker-driven runs: after a step, a worker must win a claim in Redis before it may publish what
+// follows. The operator takes a run over by refusing all further claims, so each step is sent either by a worker or by
+// the engine, never by both.
 import { elements } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
@@ -9,12 +10,12 @@ import { decodeString } from '#core/celery/signature.ts';
 export const canvasHeader = 'arpeggio_canvas';
 
 /**
- * Marks a signature whose options are final. The launcher sends it as it is: the sender has applied the app's router and
- * hooks already, or the app is not the sender's.
+ * Marks a signature whose options are final. The launcher sends it unchanged, because the sender has already applied
+ * the app's router and hooks, or belongs to another app.
  */
 export const preparedOption = 'arpeggio_prepared';
 
-/** Header of an `arpeggio.run` message: the ids of the tasks for which the sender's app keeps no result. */
+/** Header of an `arpeggio.run` message: the ids of the tasks for which the sender's app stores no result. */
 export const ignoredResultsHeader = 'arpeggio_ignored_results';
 
 export interface CanvasHeader {
@@ -29,21 +30,25 @@ export interface CanvasHeader {
 }
 
 /**
- * How a step has ended, and so what its worker asks to do. `Succeeded`: send the next step and the callbacks, and report
- * to the chord. `Failed`: end the later ids, call the errbacks, and report to the chord. `Stopped`: nothing, because only
- * the engine knows what follows a revoked, ignored or lost task.
+ * How a step ended, and so what its worker requests.
+ * - `Succeeded`: send the next step and the callbacks, and report to the chord.
+ * - `Failed`: store the failure for the later steps, call the errbacks, and report to the chord.
+ * - `Stopped`: nothing, because only the engine knows what follows a revoked, ignored or lost task.
  */
 export type StepOutcome = 'Succeeded' | 'Failed' | 'Stopped';
 
 /**
- * `Granted`: the worker continues the canvas. `Unrecorded`: it does too, as Celery would, because Redis has no record of
- * the run. `Duplicate`: another execution of the step has continued it. `TakenOver`: the engine continues it.
+ * The reply to a claim.
+ * - `Granted`: the worker continues the canvas.
+ * - `Unrecorded`: it also continues, as Celery would, because Redis has no record of the run.
+ * - `Duplicate`: another execution of the step has already continued it.
+ * - `TakenOver`: the engine continues it.
  */
 export type ClaimVerdict = 'Granted' | 'Unrecorded' | 'Duplicate' | 'TakenOver';
 
 export interface StepClaim {
   readonly uid: string;
-  /** The encoded id of the step, which has its index. */
+  /** The encoded id of the step, which contains its index. */
   readonly stepId: string;
   readonly outcome: StepOutcome;
   /** A chord counts each member once, so a member may always report again. */
@@ -58,7 +63,7 @@ export function encodeCanvasHeader(header: CanvasHeader): JsonText {
   return stringifyJson({ ...header });
 }
 
-/** Undefined for a text that no sender of ours has written. */
+/** Undefined for a value that no Arpeggio sender has written. */
 export function decodeCanvasHeader(text: JsonText | undefined): CanvasHeader | undefined {
   if (text?.startsWith('{') !== true) return undefined;
   const header = parsePythonJson(text) as Readonly<Record<keyof CanvasHeader, unknown>>;

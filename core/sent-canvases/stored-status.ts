@@ -1,4 +1,5 @@
-// The status of a run that the engine does not drive. It is made when somebody looks, or when the engine takes the run over.
+// Computes the Workflow status of a run that the engine does not drive, such as a worker-driven run. It is built on
+// demand: when somebody requests it, or when the engine takes the run over.
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
@@ -15,7 +16,7 @@ import { ticksSince, type Slots } from '#core/workflow/state/slots.ts';
 import { statusOf } from '#core/workflow/status/status.ts';
 import type { Workers } from '#core/workflow/status/whereabouts.ts';
 
-/** What a status shows besides the slots, each by slot. */
+/** What a status shows in addition to the state slots. Each map is keyed by slot. */
 export interface RunDetails {
   /** The names of TaskQueues. */
   readonly queues: ReadonlyMap<number, string>;
@@ -32,7 +33,9 @@ export interface StoredWithPlan extends RunDetails {
 export interface ShowOptions {
   readonly nowMs: number;
   readonly showResult: boolean;
-  /** Whether the run's client knows its end. Until then it is shown as running. Default false. */
+  /**
+   * Whether the run's outcome has been stored for its client. Until then the run is shown as running. Default: false.
+   */
   readonly isConcluded?: boolean;
 }
 
@@ -44,7 +47,7 @@ interface FirstRound {
   readonly kept: ReadonlyMap<number, JsonText>;
 }
 
-/** A run in its first round, as the engine stores it. Whoever hands it to the engine sets its digest. */
+/** A run in its first round, as the engine stores it. The caller that passes it to the engine sets its digest. */
 export function firstRoundOf({ uid, rev, begunAtMs, slots, kept }: FirstRound): StoredRun {
   const head = {
     uid,

@@ -1,19 +1,21 @@
+// Balances namespaces across the operator replicas: assigns new namespaces, reassigns those of operators that are gone,
+// and plans moves to even out the load. Namespaces that may share a Redis always stay with one operator.
 import { destinationOf, handedOver, nobody, ownedBy, withMoves, type Shares } from './shares.ts';
 
-/** What decides where a namespace goes. */
+/** The inputs that decide where a namespace goes. */
 export interface Demand {
   /** The namespaces that have work. */
   readonly inUse: ReadonlySet<string>;
-  /** The namespaces that must have the same operator as this one, with itself. */
+  /** The namespaces that must have the same operator as this one, including itself. */
   readonly groupOf: (namespace: string) => readonly string[];
-  /** The namespaces that get an operator of their own, as long as another one is left for the rest. */
+  /** The namespaces that get a dedicated operator, as long as another one remains for the rest. */
   readonly busy: readonly string[];
 }
 
 /** A busy namespace outweighs any number of others. */
 const busyWeight = 1_000_000;
 
-/** Makes `Demand.groupOf`. Groups that have a namespace in common may lead to one Redis, so they count as one. */
+/** Builds `NamespaceDemand.groupOf`. Groups that share a namespace may lead to the same Redis, so they are merged. */
 export function joinedGroups(groups: readonly (readonly string[])[]): Demand['groupOf'] {
   const joined = new Map<string, readonly string[]>();
   for (const group of groups) {
@@ -24,7 +26,7 @@ export function joinedGroups(groups: readonly (readonly string[])[]): Demand['gr
 }
 
 /**
- * Gives each of these namespaces that has no owner to the operator with the least, and reunites groups that are split.
+ * Assigns each of these namespaces that has no owner to the least loaded operator, and reunites groups that are split.
  * Returns the same object if nothing changes.
  */
 export function placed(shares: Shares, namespaces: Iterable<string>, demand: Demand): Shares {
@@ -50,7 +52,10 @@ function withGroups(shares: Shares, units: readonly Unit[], loads: Map<string, n
   return next;
 }
 
-/** Removes operators that have stopped or are silent. Their namespaces go to the others, and no other namespace moves. */
+/**
+ * Removes operators that have stopped or are unresponsive. Their namespaces go to the others, and no other namespace
+ * moves.
+ */
 export function withoutOperators(shares: Shares, gone: readonly string[], demand: Demand): Shares {
   if (gone.length === 0) return shares;
   const operators = shares.operators.filter((operator) => !gone.includes(operator));
@@ -60,7 +65,9 @@ export function withoutOperators(shares: Shares, gone: readonly string[], demand
   return placed(handedOver({ ...shares, operators, moves }, left), needed, demand);
 }
 
-/** Asks for moves until no further one would make the shares more even. Returns the same object if none is needed. */
+/**
+ * Requests moves until no further one would make the partitions more even. Returns the same object if none is needed.
+ */
 export function spread(shares: Shares, demand: Demand): Shares {
   const units = unitsOf([...shares.owners.keys()], demand).filter(({ weight }) => weight > 0);
   const loads = loadsOf(shares, demand);
@@ -95,7 +102,7 @@ function unitsOf(namespaces: readonly string[], { inUse, groupOf, busy }: Demand
   return units.toSorted((one, other) => one.weight - other.weight);
 }
 
-/** What each operator has once all moves are done. */
+/** The load of each operator once all moves are done. */
 function loadsOf(shares: Shares, demand: Demand): Map<string, number> {
   const loads = new Map(shares.operators.map((operator) => [operator, 0]));
   for (const { group, weight } of unitsOf([...shares.owners.keys()], demand)) {
@@ -105,7 +112,7 @@ function loadsOf(shares: Shares, demand: Demand): Map<string, number> {
   return loads;
 }
 
-/** Of equal ones the youngest, because a rollout replaces the oldest next. */
+/** Prefers the newest operator on a tie, because a rollout replaces the oldest next. */
 function lightest(loads: ReadonlyMap<string, number>): string {
   const least = Math.min(...loads.values());
   return [...loads].findLast(([, load]) => load === least)?.[0] ?? nobody;

@@ -1,8 +1,10 @@
+// Encodes and parses the assignment of namespaces to operators, as it is stored in an annotation of the operators'
+// Lease.
 import { nobody, ownedBy, type Shares } from './shares.ts';
 
 /**
- * Writes the shares for people and for `parseShares`, one line for each operator: `<identity>: ml shop>next-identity`.
- * A namespace that moves has its destination after `>`. No name of a pod or a namespace contains these signs.
+ * Writes one human-readable line for each operator: `<identity>: ml shop>next-identity`. A namespace that is moving has
+ * its destination after `>`. No pod or namespace name contains these characters.
  */
 export function sharesText(shares: Shares): string {
   const { operators, moves } = shares;
@@ -13,7 +15,7 @@ export function sharesText(shares: Shares): string {
   return operators.map((operator) => `${line(operator)}\n`).join('');
 }
 
-/** Inverse of `sharesText`. Leaves out lines that name no operator, and moves to an unknown one. */
+/** Inverse of `encodePartitions`. Ignores lines that name no operator, and moves to an unknown one. */
 export function parseShares(text: string): Shares {
   const lines = text
     .split('\n')

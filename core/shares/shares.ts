@@ -1,24 +1,29 @@
-/** The destination of a namespace that has no work any more. It leaves the shares once its operator has let it go. */
+// The assignment of namespaces to operator replicas, and pure updates to it. Only its owner may work in a namespace, so
+// a move has two phases: it is first requested, and completed only after the owner has stopped working there.
+
+/**
+ * The destination of a namespace that no longer has work. It leaves the partitions once its operator has released it.
+ */
 export const nobody = '';
 
-/** Which operator has which namespace. Only its owner may work in a namespace. */
+/** Which operator owns which namespace. */
 export interface Shares {
   /** The identities of the operators, the oldest first. */
   readonly operators: readonly string[];
   /** Namespace → one of `operators`. */
   readonly owners: ReadonlyMap<string, string>;
-  /** Namespace → the operator that gets it once its owner has stopped working there, or `nobody`. */
+  /** Namespace → the operator that gets it once its owner has stopped working there, or `noOperator`. */
   readonly moves: ReadonlyMap<string, string>;
 }
 
 export const noShares: Shares = { operators: [], owners: new Map(), moves: new Map() };
 
-/** The namespaces that an operator owns, also those that it has to hand over. */
+/** The namespaces that an operator owns, including those that it has been asked to release. */
 export function ownedBy({ owners }: Shares, operator: string): string[] {
   return [...owners].flatMap(([namespace, owner]) => (owner === operator ? [namespace] : []));
 }
 
-/** Who has the namespace after its move, if it moves. Undefined if it has no owner. */
+/** The owner of the namespace after any pending move. Undefined if it has no owner. */
 export function destinationOf({ owners, moves }: Shares, namespace: string): string | undefined {
   return moves.get(namespace) ?? owners.get(namespace);
 }
@@ -27,7 +32,7 @@ export function withOperator(shares: Shares, operator: string): Shares {
   return shares.operators.includes(operator) ? shares : { ...shares, operators: [...shares.operators, operator] };
 }
 
-/** Asks the owners of these namespaces to hand them over. */
+/** Requests that the owners of these namespaces release them to `destination`. */
 export function withMoves(shares: Shares, namespaces: readonly string[], destination: string): Shares {
   if (namespaces.length === 0) return shares;
   const moves = new Map(shares.moves);
@@ -38,7 +43,7 @@ export function withMoves(shares: Shares, namespaces: readonly string[], destina
   return { ...shares, moves };
 }
 
-/** Completes the moves of namespaces in which the owner no longer works. One without a destination has no owner then. */
+/** Completes the moves of namespaces that their owner has released. One without a destination then has no owner. */
 export function handedOver(shares: Shares, namespaces: readonly string[]): Shares {
   if (namespaces.length === 0) return shares;
   const [owners, moves] = [new Map(shares.owners), new Map(shares.moves)];

@@ -1,4 +1,7 @@
-/** The metrics of pods that start ahead of their work: a part of the table in `metrics.ts`. */
+/**
+ * The Prometheus metrics of `startAhead`, which starts pods before their work arrives. Part of the table in
+ * `metrics.ts`.
+ */
 export const aheadMetrics = {
   arpeggio_pool_pod_start_seconds: {
     type: 'Gauge',

@@ -1,4 +1,4 @@
-/** The metrics of the cache: a part of the table in `metrics.ts`. */
+/** The Prometheus metrics of the task result cache. Part of the table in `metrics.ts`. */
 export const cacheMetrics = {
   arpeggio_cache_calls_total: {
     type: 'Counter',

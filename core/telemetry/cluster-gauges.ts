@@ -1,3 +1,5 @@
+// Computes the Prometheus gauges of TaskQueues, WorkerPools and Workflows from their current status, each time the
+// operator's metrics are scraped.
 import { msOf } from '../base/iso-date.ts';
 import type { Condition } from '../resources/condition.ts';
 import type { TaskQueue } from '../resources/task-queue.ts';
@@ -6,7 +8,7 @@ import type { Workflow } from '../resources/workflow.ts';
 import { usualStartMs } from '../scaling/pod-start.ts';
 import type { LabelsOf, MetricOf } from './metrics.ts';
 
-/** Sets one gauge. An undefined value is unknown, and leaves it out. */
+/** Sets one gauge. An undefined value means unknown, and the series is omitted. */
 export type SetGauge = <Name extends MetricOf<'Gauge'>>(
   name: Name,
   labels: LabelsOf<Name>,
@@ -21,7 +23,7 @@ export interface ClusterObjects {
   readonly smallRuns?: readonly SmallRunCounts[];
 }
 
-/** Live worker-driven runs of a namespace, and their tasks. They count as Workflows that are running. */
+/** The number of live worker-driven runs in a namespace, and of their tasks. They count as running Workflows. */
 export interface SmallRunCounts {
   readonly namespace: string;
   readonly live: number;
@@ -31,14 +33,14 @@ export interface SmallRunCounts {
   readonly inFlight: number;
 }
 
-/** So many runs have this status. */
+/** A number of runs that have this status. */
 interface Counted {
   readonly namespace: string;
   readonly runs: number;
   readonly status: Workflow['status'];
 }
 
-/** Sets the gauges of everything in the cluster, from the objects as they are when somebody asks. */
+/** Sets the gauges of all objects in the cluster. */
 export function setClusterGauges(
   { taskQueues, workerPools, workflows, smallRuns = [] }: ClusterObjects,
   nowMs: number,
@@ -82,7 +84,9 @@ function setParkedGauges({ metadata: { namespace, name: queue }, status = {} }: 
   set('arpeggio_queue_parked', { namespace, queue, state: 'blocked' }, parked - startable);
 }
 
-/** A status shows the depth only while it can be read. A queue without a status says nothing yet. */
+/**
+ * A status has the queue's depth only while the broker can be read. A queue without a status gives no information yet.
+ */
 function setBrokerGauges(taskQueues: readonly TaskQueue[], set: SetGauge): void {
   const up = new Set<string>();
   for (const {

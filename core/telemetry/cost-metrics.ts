@@ -1,4 +1,6 @@
-/** The metrics of what pods cost: a part of the table in `metrics.ts`. */
+/**
+ * The Prometheus metrics of cost accounting: the slot and GPU time of worker pods. Part of the table in `metrics.ts`.
+ */
 export const costMetrics = {
   arpeggio_cost_slot_seconds_total: {
     type: 'Counter',

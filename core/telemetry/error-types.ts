@@ -1,3 +1,5 @@
+// Determines the `error.type` attribute of OpenTelemetry spans for failed tasks and runs, which is the class name of
+// the exception.
 import { failedWithin } from '../workflow/evaluate/failed-member.ts';
 import type { RunView } from '../workflow/evaluate/run-view.ts';
 import type { Recorded } from '../workflow/state/advance.ts';
@@ -10,14 +12,14 @@ import { taskOutcomeOf } from './telemetry.ts';
 /** OpenTelemetry's `error.type` for an error whose class is not known. */
 const unknownType = '_OTHER';
 
-/** The class of the error with which an attempt has ended. Undefined unless it failed for good or was lost. */
+/** Returns the class of the error with which an attempt ended. Undefined unless it failed permanently or was lost. */
 export function errorTypeOfTask({ slot, keep }: Pick<Recorded, 'slot' | 'keep'>): string | undefined {
   const outcome = taskOutcomeOf(slot.state);
   if (outcome === 'lost') return typeIn(keep) ?? 'WorkerLostError';
   return outcome === 'failed' ? (typeIn(keep) ?? unknownType) : undefined;
 }
 
-/** That of the first task that has failed the run. Undefined unless the run has failed. */
+/** Returns the error class of the first task that failed the run. Undefined unless the run has failed. */
 export function errorTypeOfRun(view: RunView): string | undefined {
   if (view.evaluation.states[0] !== 'Failed') return undefined;
   const { step, member } = failedWithin(view, { step: 0, member: 0 });

@@ -1,10 +1,12 @@
+// Initializes the counters and histograms of each queue, pool and namespace to zero. Prometheus sees no increase in a
+// series that first appears with its first event, so `rate()` and alerts would miss that event.
 import { scalingDecisionReasons } from '../resources/reasons.ts';
 import type { WorkerPool } from '../resources/worker-pool.ts';
 import type { ClusterObjects } from './cluster-gauges.ts';
 import type { LabelsOf, MetricOf } from './metrics.ts';
 import { taskOutcomes } from './telemetry.ts';
 
-/** Makes a series at 0, unless it exists. */
+/** Creates a series with the value 0, unless it exists. */
 export type BeginSeries = <Name extends MetricOf<'Counter'> | MetricOf<'Histogram'>>(
   name: Name,
   labels: LabelsOf<Name>,
@@ -15,7 +17,7 @@ export const cacheEntries = ['stored', 'refused', 'evicted'] as const;
 
 const workflowEnds = ['succeeded', 'failed', 'cancelled', 'deadlineexceeded', 'invalid', 'specchanged', 'datalost'];
 
-/** Prometheus sees no increase in a series that begins with its first event. So each object has its series from the start. */
+/** Initializes the series of all objects in the cluster. */
 export function beginSeries({ taskQueues, workerPools }: ClusterObjects, begin: BeginSeries): void {
   for (const { metadata, spec } of taskQueues) {
     const of = { namespace: metadata.namespace, queue: metadata.name };

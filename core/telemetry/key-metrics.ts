@@ -1,4 +1,7 @@
-/** The metrics of queues with `perKey` or `unique`: a part of the table in `metrics.ts`. Keys are users' data, and no label. */
+/**
+ * The Prometheus metrics of keyed queues (`perKey` or `unique`). Part of the table in `metrics.ts`. Keys are user data,
+ * and are never used as labels.
+ */
 export const keyMetrics = {
   arpeggio_queue_parked: {
     type: 'Gauge',

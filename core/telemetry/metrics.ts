@@ -6,14 +6,14 @@ import { scheduleMetrics } from './schedule-metrics.ts';
 import { cacheMetrics } from './cache-metrics.ts';
 
 /**
- * Every metric of the operator. `docs/watch/metrics.md` is generated from this table, and the type of each event and of each
- * adapter follows from it. Users' alerts and dashboards hold these names: a released one never goes or changes its
- * meaning.
+ * The definitions of all Prometheus metrics of the operator. `docs/watch/metrics.md` is generated from this table, and
+ * the types of events and adapters are derived from it. Users' alerts and dashboards depend on these names, so a
+ * released metric is never removed and never changes its meaning.
  */
 
 /**
- * The labels that metrics may have, and what each one says. All of them have few values. There is none for the id of a
- * task, a pod or a Workflow, since each of these would leave series behind for ever.
+ * The labels that metrics may have, and what each means. All have low cardinality. There is none for the id of a task,
+ * a pod or a Workflow, because each of those would leave series behind forever.
  */
 export const metricLabels = {
   namespace: 'The namespace of the object.',
@@ -43,11 +43,11 @@ interface MetricDefinition {
   readonly type: 'Counter' | 'Gauge' | 'Histogram';
   readonly labels: readonly MetricLabel[];
   readonly help: string;
-  /** Of a histogram: the upper bounds of its buckets. */
+  /** For a histogram: the upper bounds of its buckets. */
   readonly buckets?: readonly number[];
 }
 
-/** A quantile can be wrong by as much as two bounds are apart. */
+/** A quantile can be off by as much as the distance between two bucket bounds. */
 const taskSeconds = [0.1, 0.3, 1, 2.5, 5, 15, 30, 60, 120, 300, 600, 1_200, 3_600, 7_200, 21_600] as const;
 const attemptSeconds = [0.01, 0.03, ...taskSeconds] as const;
 const workflowSeconds = [...taskSeconds, 43_200, 86_400, 172_800] as const;

@@ -1,4 +1,5 @@
-/** Sets the gauges of memory and of refused writes for the connections that TaskQueues use. */
+// Computes the Prometheus gauges for the Redis servers of the connections that TaskQueues use: memory usage, time until
+// full, and whether writes are refused.
 
 import type { ServerMemory } from '../connection/redis-memory.ts';
 import { conditionOf, type QueueSeen } from '../why/why.ts';

@@ -1,4 +1,4 @@
-/** The metrics of the servers of connections: a part of the table in `metrics.ts`. */
+/** The Prometheus metrics of the brokers and Redis servers of connections. Part of the table in `metrics.ts`. */
 export const redisMetrics = {
   arpeggio_broker_up: {
     type: 'Gauge',

@@ -1,8 +1,9 @@
+// Computes the Prometheus gauges of CronWorkflows: their states, overdue and skipped runs, and last success. The values
+// come from status, so they survive a change of leader.
 import { msOf } from '../base/iso-date.ts';
 import type { CronWorkflow } from '../resources/schedules/cron-workflow.ts';
 import type { SetGauge } from './cluster-gauges.ts';
 
-/** Sets the gauges of schedules. They come from status, so they outlast a change of leader. */
 export function setScheduleGauges(schedules: readonly CronWorkflow[], nowMs: number, set: SetGauge): void {
   for (const [namespace, all] of Map.groupBy(schedules, ({ metadata }) => metadata.namespace)) {
     for (const [state, some] of Map.groupBy(all, ({ status }) => status?.state ?? 'Pending'))

@@ -1,4 +1,4 @@
-/** The metrics of CronWorkflows and of beats: a part of the table in `metrics.ts`. */
+/** The Prometheus metrics of CronWorkflows and of Celery beat. Part of the table in `metrics.ts`. */
 export const scheduleMetrics = {
   arpeggio_schedules: {
     type: 'Gauge',

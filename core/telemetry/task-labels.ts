@@ -1,18 +1,20 @@
+// Limits the cardinality of the Prometheus label `task` in each namespace, because one task name costs about forty
+// series. At the limit, a new name replaces one that has been unused for an hour, or else is reported as `(other)`.
 import { otherTasks } from '../attempts/fold/kept-limits.ts';
 
 const yieldsAfterMs = 3_600_000;
 
-/** Keeps the values of the label `task` within a limit for each namespace. One name costs some forty series. */
+/** Chooses the value of the label `task`, with least-recently-used eviction. */
 export class TaskLabels {
   readonly #most: number;
-  /** By namespace, when each name was last used, the oldest first. */
+  /** By namespace: when each name was last used, oldest first. */
   readonly #used = new Map<string, Map<string, number>>();
 
   constructor(most = 100) {
     this.#most = most;
   }
 
-  /** The value for a task, and the one whose series have to go for it. */
+  /** Returns the label value for a task, and the evicted value, if any, whose series must be deleted. */
   labelOf(namespace: string, task: string, nowMs: number): { readonly task: string; readonly replaced?: string } {
     if (task === otherTasks) return { task };
     const used = this.#used.get(namespace) ?? new Map<string, number>();

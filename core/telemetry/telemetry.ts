@@ -1,10 +1,12 @@
+// The interface through which the operator's code reports events for metrics, such as a task that ended or a pool that
+// was scaled, without depending on Prometheus. Also has a no-op implementation.
 import type { EndedAttempt } from '../attempts/fold/recorded-attempt.ts';
 import type { Charges } from '../cost/charges.ts';
 import type { WorkflowStatus } from '../resources/workflow-status.ts';
 import type { GuessOutcome } from '../scaling/ahead/guess.ts';
 import type { SlotState } from '../workflow/state/slots.ts';
 
-/** An object of the cluster that events belong to. */
+/** The Kubernetes object to which an event belongs. */
 export interface NamespacedName {
   readonly namespace: string;
   readonly name: string;
@@ -14,58 +16,59 @@ export const taskOutcomes = ['succeeded', 'failed', 'retried', 'lost', 'cancelle
 
 export type TaskOutcome = (typeof taskOutcomes)[number];
 
-/** What one turn of a run did with the cache: its calls, and then its entries. */
+/** What one pass of a run did with the cache: the outcomes of its calls, and then those of its entries. */
 export type CacheUse = Readonly<Record<'hit' | 'miss' | 'bypassed' | 'stored' | 'refused' | 'evicted', number>>;
 
 /**
- * What the operator tells about its own work, each event where it happens. Whoever listens must be quick and must not
- * throw: some events come ten thousand times a second. So their facts are arguments, not objects made for one call.
+ * The events that the operator reports about its own work, each from the code where it happens. Implementations must be
+ * fast and must not throw, because some events occur ten thousand times a second. For the same reason their data is
+ * passed as arguments, not in objects allocated for one call.
  */
 export interface Telemetry {
   /** Messages of Workflows were sent to a TaskQueue. */
   tasksSent(queue: NamespacedName, count: number): void;
-  /** An attempt ended. `seconds`: since it was sent; undefined when that is not known. */
+  /** An attempt ended. `seconds` is the time since it was sent, or undefined if that is unknown. */
   taskEnded(queue: NamespacedName, outcome: TaskOutcome, seconds: number | undefined): void;
-  /** An attempt ended whose worker had said when it began. */
+  /** An attempt ended whose worker had reported when it began. */
   taskRan(queue: NamespacedName, waitedSeconds: number, ranSeconds: number): void;
-  /** Attempts of tasks of any client were read from the record. Each comes once. */
+  /** Ended attempts, whoever sent their tasks, were read from the attempt record. Each is reported once. */
   attemptsEnded(namespace: string, task: string, attempts: readonly EndedAttempt[]): void;
-  /** A part of the record of attempts was read, and had so many gaps. */
+  /** A part of the attempt record was read, in which `gaps` gaps were found. */
   recordRead(namespace: string, gaps: number): void;
-  /** Time of pods was booked. Each millisecond comes once. */
+  /** The time of pods was charged. Each millisecond is reported once. */
   costBooked(namespace: string, charges: Charges): void;
   cacheUsed(namespace: string, use: CacheUse): void;
-  /** The status of a Workflow was written over an earlier one, if it had one. */
+  /** The status of a Workflow was written. `earlier` is the status that it replaced, if any. */
   statusWritten(namespace: string, status: WorkflowStatus, earlier: WorkflowStatus | undefined): void;
   /** The depths of the queues of one connection were read. */
   depthsRead(namespace: string, seconds: number): void;
-  /** So many calls in a TaskQueue were merged into equal ones. */
+  /** `count` calls in a TaskQueue were merged as duplicates of others. */
   callsMerged(queue: NamespacedName, count: number): void;
   /** `count` messages in a TaskQueue lacked the key of `perKey` or `unique`. */
   keysMissing(queue: NamespacedName, count: number): void;
-  /** A Workflow ended in this state, `seconds` after its begin. */
+  /** A Workflow ended in this state, `seconds` after it began. */
   workflowEnded(namespace: string, state: string, seconds: number): void;
   /** Workers of a pool reported what they did since their last report. */
   workDone(pool: NamespacedName, done: { readonly ended: number; readonly workedMs: number }): void;
   /** The number of pods of a pool was changed. */
   poolScaled(pool: NamespacedName, direction: 'up' | 'down', reason: string): void;
-  /** Pods that a pool had for expected work got it, or were given up. */
+  /** The pods of a prediction (`startAhead`) received their work, or were released. */
   guessEnded(pool: NamespacedName, outcome: GuessOutcome): void;
-  /** A controller has looked at one object. */
+  /** A controller has reconciled one object. */
   reconciled(controller: string, outcome: 'done' | 'failed', seconds: number): void;
-  /** The API server answered, or did not: then `code` is undefined. */
+  /** A request to the API server ended. `code` is undefined if there was no response. */
   apiAnswered(method: string, code: number | undefined): void;
   /** Objects of this kind are watched from now on. */
   watchBegan(resource: string): void;
-  /** A watch or a list failed and begins anew. */
+  /** A watch or a list failed, and is restarted. */
   watchFailed(resource: string): void;
-  /** A watch reported a write of the operator, `seconds` after the answer to it. */
+  /** A watch delivered one of the operator's own writes, `seconds` after the API server's response to that write. */
   watchLagged(resource: string, seconds: number): void;
 }
 
 const ignored = (): void => undefined;
 
-/** For programs and tests that nobody observes. */
+/** A no-op implementation, for programs and tests without metrics. */
 export const noTelemetry: Telemetry = {
   tasksSent: ignored,
   taskEnded: ignored,
@@ -89,7 +92,10 @@ export const noTelemetry: Telemetry = {
   watchLagged: ignored,
 };
 
-/** How an attempt ended, by the state of its slot afterwards. A slot that waits again has lost its worker. */
+/**
+ * Returns how an attempt ended, from the state of its slot afterwards. A slot that is waiting again has lost its
+ * worker.
+ */
 export function taskOutcomeOf(state: SlotState): TaskOutcome {
   switch (state) {
     case 'Succeeded':

@@ -1,25 +1,25 @@
+// Distributed tracing according to OpenTelemetry and W3C Trace Context: span types, trace headers and sampling. A run
+// is one trace. All its ids are derived from the Workflow's UID and from task ids, so nothing about a trace is stored,
+// and another operator continues the same trace.
 import { decodeTaskId, type TaskId } from '../base/task-id.ts';
 
-/**
- * Traces as OpenTelemetry and W3C Trace Context define them. A run is one trace. All its ids follow from the Workflow's
- * UID and from task ids, so nothing about a trace is stored, and another operator goes on with the same one.
- */
+/** Identifies a span within its trace. */
 
 export interface SpanContext {
   /** 32 lower-case hex digits, not all zero. */
   readonly traceId: string;
-  /** 16 of them. */
+  /** 16 lower-case hex digits. */
   readonly spanId: string;
   readonly isSampled: boolean;
 }
 
-/** Something that has ended, with its place in a trace. */
+/** A finished span, with its parent in the trace. */
 export interface EndedSpan extends SpanContext {
   readonly parentId?: string | undefined;
-  /** `Producer`: sent for somebody else to do. `Consumer`: done for the one who sent it. */
+  /** `Producer`: sends work for another process to do. `Consumer`: does work for its sender. */
   readonly kind: 'Internal' | 'Producer' | 'Consumer';
   readonly name: string;
-  /** If `name` may be another one each time: a name that is not. */
+  /** A low-cardinality name, if `name` may be different each time. */
   readonly stableName?: string | undefined;
   readonly traceState?: string | undefined;
   readonly startMs: number;
@@ -31,34 +31,37 @@ export interface EndedSpan extends SpanContext {
   readonly attributes: Readonly<Record<string, string | number>>;
 }
 
-/** Where spans go. */
+/** The sink for finished spans. */
 export interface Tracing {
-  /** Whether the spans of a trace are wanted. Everybody who has the trace's id decides alike. */
+  /** Whether the spans of a trace are collected. Every process that has the trace id decides the same. */
   isSampled(traceId: string): boolean;
-  /** Takes a span. Never waits, and drops it if too many wait to be sent. */
+  /** Queues a span for export. Never blocks, and drops the span if too many are queued. */
   add(span: EndedSpan): void;
 }
 
 /** The header of a message that says to which span its task belongs. Celery's instrumented workers read it, too. */
 export const traceparentHeader = 'traceparent';
 
-/** What tracing systems note about a trace, and what applications pass along with it. Both travel with `traceparent`. */
+/** The headers for vendor-specific trace data and for application data. Both are propagated with `traceparent`. */
 export const [tracestateHeader, baggageHeader] = ['tracestate', 'baggage'] as const;
 
-/** The annotations of a Workflow with these headers of whoever created it. The run then belongs to that trace. */
+/** The annotations in which a Workflow carries its creator's trace headers. The run then belongs to that trace. */
 const traceAnnotations = {
   traceparent: 'arpeggio.dev/traceparent',
   tracestate: 'arpeggio.dev/tracestate',
   baggage: 'arpeggio.dev/baggage',
 } as const;
 
-/** The headers of whoever asked for a run. */
+/** The trace headers of whoever requested a run. */
 export type TraceHeaders = { readonly [Name in keyof typeof traceAnnotations]?: string | undefined };
 
-/** W3C asks nobody to pass on more baggage than this, and a `tracestate` is shorter. */
+/** W3C does not require more baggage than this to be propagated, and a `tracestate` is shorter. */
 const mostHeaderCharacters = 8_192;
 
-/** Those of the three headers that can be passed on. `valueOf` gets the name of a header and that of its annotation. */
+/**
+ * Returns those of the three headers that are valid and can be propagated. `valueOf` gets the name of a header and the
+ * name of its annotation.
+ */
 export function traceHeadersOf(valueOf: (header: string, annotation: string) => unknown): TraceHeaders {
   const found = Object.entries(traceAnnotations).flatMap(([header, annotation]) => {
     const text = valueOf(header, annotation);
@@ -81,7 +84,7 @@ export function encodeTraceparent({ traceId, spanId, isSampled }: SpanContext): 
 
 const shape = /^(?!ff)[0-9a-f]{2}-(?!0{32})([0-9a-f]{32})-(?!0{16})([0-9a-f]{16})-([0-9a-f]{2})(?:-|$)/;
 
-/** Returns undefined for anything that is not valid. Then its reader begins a trace of its own. */
+/** Returns undefined for an invalid header, in which case the caller starts a new trace. */
 export function decodeTraceparent(text: unknown): SpanContext | undefined {
   const [, traceId, spanId, flags = ''] = (typeof text === 'string' ? shape.exec(text) : null) ?? [];
   if (traceId === undefined || spanId === undefined) return undefined;
@@ -89,22 +92,23 @@ export function decodeTraceparent(text: unknown): SpanContext | undefined {
 }
 
 /**
- * The trace of a run that nobody else's trace began: the UID of its Workflow without dashes. Undefined for a run whose UID
- * is no UUID.
+ * Returns the trace id of a run that has no parent trace: the UID of its Workflow without dashes. Undefined if the UID
+ * is not a UUID.
  */
 export function traceIdOf(uid: string): string | undefined {
   const digits = uid.replaceAll('-', '');
   return /^[0-9a-f]{32}$/.test(digits) && !/^0+$/.test(digits) ? digits : undefined;
 }
 
-/** The span of one round of a run. */
+/** Returns the span id of one round of a run. */
 export function runSpanId(run48: string, round: number): string {
   return `${run48}4${round.toString(16).padStart(3, '0')}`;
 }
 
 /**
- * The span of one attempt of a task: the last 64 bits of its id, which hold step, member and attempt, mixed with run and
- * round. Several runs may belong to one trace, if whoever created them was traced.
+ * Returns the span id of one attempt of a task: the last 64 bits of its task id, which contain step, member and
+ * attempt, mixed with run and round. The run is included because several runs may belong to one trace if their creator
+ * was traced.
  */
 export function taskSpanId(id: TaskId): string {
   const { run48 = '0', round = 0 } = decodeTaskId(id) ?? {};
@@ -112,14 +116,14 @@ export function taskSpanId(id: TaskId): string {
   return (place ^ (BigInt(`0x${run48}`) << 16n) ^ (BigInt(round) << 52n)).toString(16).padStart(16, '0');
 }
 
-/** Whether a trace belongs to this part of all traces. UUIDs are random at their end. */
+/** Whether a trace is sampled at this ratio. Uses the end of the id, which is random in a UUID. */
 export function isWithinRatio(traceId: string, ratio: number): boolean {
   return Number.parseInt(traceId.slice(-8), 16) < ratio * 0x1_0000_0000;
 }
 
 /**
- * The part of all traces that is collected, by OpenTelemetry's own variables. Undefined when no collector is named: then
- * nothing is traced.
+ * Returns the sampling ratio from the standard OpenTelemetry environment variables. Undefined if no collector is
+ * configured, in which case nothing is traced.
  */
 export function traceRatioOf(env: Readonly<Record<string, string | undefined>>): number | undefined {
   const isOff = env['OTEL_SDK_DISABLED'] === 'true' || env['OTEL_TRACES_EXPORTER'] === 'none';

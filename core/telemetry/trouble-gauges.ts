@@ -1,3 +1,5 @@
+// Exports the problems that `kubectl arpeggio why` finds in CronWorkflows, WorkflowTemplates and Celery beats as the
+// Prometheus gauge `arpeggio_trouble`, so that alerts can use them.
 import type { ResourceKind } from '../resources/api-group.ts';
 import { beatTroubles } from '../why/beat-trouble.ts';
 import { scheduleTroubles } from '../why/why-schedule.ts';
@@ -6,7 +8,7 @@ import type { NamespaceSeen } from '../why/troubles.ts';
 import type { Identity, Trouble } from '../why/why.ts';
 import type { SetGauge } from './cluster-gauges.ts';
 
-/** Gives alerts the judgement that `why` prints, for what has no gauge of its own. The objects may be of any namespace. */
+/** Covers the problems that have no gauge of their own. The objects may be from any namespace. */
 export function setTroubleGauges({ schedules = [], templates = [], pools = [] }: NamespaceSeen, set: SetGauge): void {
   const tell = (kind: ResourceKind, { namespace, name }: Identity, troubles: readonly Trouble[]): void => {
     for (const { why } of troubles)

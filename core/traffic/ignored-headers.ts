@@ -1,6 +1,7 @@
 /*
- * The headers that may differ between deduplicated calls. Any other header belongs to the application and may select a
- * tenant, so calls that differ in it never share an outcome (`io/brokers/key-lines/application-headers.lua`).
+ * The headers that deduplication (`unique`) ignores when it compares calls. Any other header belongs to the application
+ * and may select a tenant, so calls that differ in it never share an outcome
+ * (`io/brokers/key-lines/application-headers.lua`).
  */
 
 /** Celery's message protocol, and the fields of its request that applications copy into the headers of other tasks. */
@@ -16,7 +17,7 @@ const tracing = `traceparent tracestate baggage b3 x-b3-* sentry-* x-datadog-* u
 
 const requestIds = `request-id x-request-id correlation-id x-correlation-id celery-parent-id __django_structlog__`;
 
-/** Case does not matter, `-` equals `_`, and a final `*` matches any ending. */
+/** Matching ignores case and treats `-` as `_`. A final `*` matches any suffix. */
 export const ignoredHeaders: readonly string[] = ['arpeggio_* x-arpeggio-*', rabbitMq, tracing, requestIds]
   .join(' ')
   .split(/\s+/)

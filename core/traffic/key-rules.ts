@@ -1,18 +1,21 @@
-/** Where a message has a value: `task`, or `args`, `kwargs` or `headers` and then names and places. */
+// The rules of a keyed queue (a TaskQueue with `perKey` or `unique`): how to find a message's key, the limits for each
+// key, and which calls are deduplicated. Also their text encoding, which Lua scripts and workers read from Redis.
+
+/** The path to a value in a message: `task`, or `args`, `kwargs` or `headers` followed by names and indexes. */
 export type KeyPath = readonly (string | number)[];
 
-/** Which calls of a task are merged. */
+/** Which calls of a task are deduplicated. */
 export interface UniqueRule {
   /** Default: all arguments. */
   readonly key?: KeyPath;
   /** Tried in order when a message has no value at `key`. */
   readonly fallbackKeys?: readonly KeyPath[];
-  /** Headers that may differ between merged calls, besides `ignoredHeaders`. A final `*` matches any ending. */
+  /** Headers that may differ between duplicates, in addition to `ignoredHeaders`. A final `*` matches any suffix. */
   readonly ignoreHeaders?: readonly string[];
   /** A call with a future eta counts as waiting from the moment it is sent. */
   readonly includeScheduled?: true;
   readonly keepsLast?: true;
-  /** A call waits until no equal one has come for so long, but for `maxDelayMs` at most. */
+  /** A call waits until no equal call has arrived for this time, but at most for `maxDelayMs`. */
   readonly debounceMs?: number;
   readonly maxDelayMs?: number;
 }
@@ -25,16 +28,16 @@ export interface KeyRules {
   readonly fallbackKeys?: readonly KeyPath[];
   /** The next task of a key starts only after the last retry of the one before it. Needs `maxInFlight: 1`. */
   readonly strictOrder?: true;
-  /** For each key. */
+  /** The concurrency limit for each key. */
   readonly maxInFlight?: number;
   readonly everyMs?: number;
   /** By the name of the task. */
   readonly unique: Readonly<Record<string, UniqueRule>>;
-  /** No more messages leave RabbitMQ, and Workflows send few, while the parked ones have so many bytes. */
+  /** While the parked messages total this many bytes, no more are taken from RabbitMQ, and Workflows send few. */
   readonly parkedBytes: number;
 }
 
-/** Whether workers of 0.4.0 would break these rules. To them such a queue looks paused. */
+/** Whether workers of 0.4.0 would violate these rules. To them, such a queue looks paused. */
 export function needsCurrentWorkers(rules: KeyRules): boolean {
   const fields = [rules.fallbackKeys, rules.strictOrder];
   const uniqueFields = Object.values(rules.unique).flatMap((rule) => [rule.fallbackKeys, rule.includeScheduled]);
@@ -46,14 +49,14 @@ export const keyPathShape: RegExp = new RegExp(
   String.raw`^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(${step})*)$`,
 );
 
-/** Reads a text that matches `keyPathShape`. A negative place counts from the end. */
+/** Parses a text that matches `keyPathShape`. A negative index counts from the end. */
 export function parseKeyPath(text: string): KeyPath {
   return [...text.matchAll(/\[(-?\d+)\]|[^.[\]]+/g)].map(([name, place]) => (place === undefined ? name : +place));
 }
 
 /**
- * The end of `rulesText`: the limits of a key, and then the JSON by which messages are sorted. When that JSON changes,
- * all waiting messages are sorted anew.
+ * The last part of `encodeTrafficRules`: the limits of a key, and then the JSON by which messages are sorted into
+ * per-key queues. When that JSON changes, all waiting messages are sorted again.
  */
 export function keyRulesText(rules: KeyRules): string {
   const { maxInFlight = 0, everyMs = 0, parkedBytes, key, unique, fallbackKeys, strictOrder } = rules;
@@ -61,7 +64,7 @@ export function keyRulesText(rules: KeyRules): string {
   return [maxInFlight, Math.round(everyMs * 1_000), parkedBytes, sorting].join(' ');
 }
 
-/** Reads what `keyRulesText` has written. */
+/** Inverse of `encodeKeyRules`. */
 export function parseKeyRules(text: string): KeyRules {
   const [maxInFlight = 0, everyUs = 0, parkedBytes = 0] = text.split(' ', 3).map(Number);
   return {

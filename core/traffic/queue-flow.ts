@@ -1,42 +1,43 @@
-/**
- * How tasks come to a queue and leave it, from readings of how many wait and how many workers have taken so far. Celery's
- * messages do not say when they were sent, so nothing else tells how long the oldest one waits.
- */
+// Estimates a queue's arrival rate, departure rate and the age of its oldest message, from periodic readings of its
+// depth and of a counter of taken tasks. Celery's messages have no timestamp, so the age cannot be read directly.
 
 /** One reading of a queue. */
 export interface FlowReading {
-  /** Milliseconds of a clock that only goes forward. */
+  /** Milliseconds on a monotonic clock. */
   readonly atMs: number;
   readonly waiting: number;
-  /** How many tasks workers have taken since somebody began to count. */
+  /** The cumulative number of tasks that workers have taken. */
   readonly taken: number;
 }
 
-/** How many tasks had come, and how many had left, at one moment. */
+/** The cumulative numbers of tasks that had arrived (`came`) and departed (`left`) at one moment. */
 interface Point {
   readonly atMs: number;
   readonly came: number;
   readonly left: number;
-  /** Those of `left` that no worker took. Default: none. */
+  /** The part of `left` that no worker took. Default: none. */
   readonly withdrawn?: number;
 }
 
 export interface QueueFlow {
   /** The oldest first. There is at least one. */
   readonly points: readonly Point[];
-  /** What the last readings said about `came`. Waiting and taken tasks are not counted at the same moment. */
+  /**
+   * The values of `came` in the last readings. They vary, because waiting and taken tasks are not counted at the same
+   * moment.
+   */
   readonly latest: readonly number[];
   readonly taken: number;
   /** Tasks that left without a worker, for example because somebody cancelled them. */
   readonly withdrawn: number;
-  /** Since when fewer tasks are there than came and were taken. */
+  /** Since when the waiting and taken tasks add up to fewer than have arrived. */
   readonly lacksSinceMs?: number;
-  /** Until when nothing has changed since the last point. */
+  /** The time until which nothing has changed since the last point. */
   readonly stillUntilMs?: number;
 }
 
 const SETTLED_AFTER = 3;
-/** Workers report tasks that they took within this time. */
+/** Workers report the tasks that they took within this time. */
 const LATE_REPORT_MS = 5_000;
 const POINT_EVERY_MS = 1_000;
 const RATE_OVER_MS = 60_000;
@@ -44,14 +45,14 @@ const RATE_OVER_MS = 60_000;
 const SHORTEST_RATE_MS = 10_000;
 const MOST_POINTS = 200;
 
-/** Notes a reading. Begins anew if there is no earlier one, or if the counter was lost. */
+/** Adds a reading. Starts over if there is no earlier one, or if the counter was reset. */
 export function noteFlow(before: QueueFlow | undefined, reading: FlowReading): QueueFlow {
   const { atMs, waiting, taken } = reading;
   if (before === undefined || taken < before.taken) {
     const came = waiting + taken;
     return { points: [{ atMs, came, left: taken }], latest: [came], taken, withdrawn: 0 };
   }
-  // Most of many queues are idle, and cost next to nothing.
+  // Most queues are idle, so keep this case cheap.
   if (isStill(before, reading)) return { ...before, stillUntilMs: atMs };
   const { stillUntilMs, ...known } = before;
   return stillUntilMs === undefined
@@ -64,7 +65,7 @@ function noteChange(before: QueueFlow, { atMs, waiting, taken }: FlowReading): Q
   const latest = [...before.latest, waiting + taken + before.withdrawn].slice(-SETTLED_AFTER);
   const gone = goneSince(before, { came, latest, atMs });
   const withdrawn = before.withdrawn + gone.count;
-  // A task that is just sent or taken may be counted twice, but not in several readings.
+  // A task that is being sent or taken may be counted twice, but not in several consecutive readings.
   const settled = latest.length < SETTLED_AFTER ? came : Math.min(...latest);
   return {
     points: withPoint(before.points, { atMs, came: Math.max(came, settled), left: taken + withdrawn, withdrawn }),
@@ -75,7 +76,7 @@ function noteChange(before: QueueFlow, { atMs, waiting, taken }: FlowReading): Q
   };
 }
 
-/** Whether nothing waits, nothing has come or left for a minute, and the reading shows no change. */
+/** Whether nothing waits, nothing has arrived or departed for a minute, and the reading shows no change. */
 function isStill({ points, latest, taken, lacksSinceMs }: QueueFlow, reading: FlowReading): boolean {
   const [first, last] = [points[0], points.at(-1)];
   if (first === undefined || last === undefined || reading.waiting > 0 || reading.taken !== taken) return false;
@@ -83,7 +84,7 @@ function isStill({ points, latest, taken, lacksSinceMs }: QueueFlow, reading: Fl
   return isSame && lacksSinceMs === undefined && last.atMs - first.atMs >= RATE_OVER_MS;
 }
 
-/** Tasks that came, do not wait, and that no worker has reported in time. */
+/** Counts the tasks that arrived, no longer wait, and that no worker has reported in time. */
 function goneSince(
   { lacksSinceMs }: QueueFlow,
   { came, latest, atMs }: { readonly came: number; readonly latest: readonly number[]; readonly atMs: number },
@@ -95,8 +96,8 @@ function goneSince(
 }
 
 /**
- * Since when the oldest waiting task waits, at the latest. Of the first n + 1 tasks that came, one must still be there if n
- * have left, in whatever order they leave. Undefined if none waits.
+ * The latest possible arrival time of the oldest waiting task. If n tasks have departed, in whatever order, one of the
+ * first n + 1 must still be there. Undefined if none waits.
  */
 export function waitsSince({ points, latest }: QueueFlow): number | undefined {
   const { came, left } = points.at(-1) ?? { came: 0, left: 0 };
@@ -104,7 +105,7 @@ export function waitsSince({ points, latest }: QueueFlow): number | undefined {
   return points.find((point) => point.came > left)?.atMs;
 }
 
-/** How many tasks came and left in a second, over the last minute. Undefined until there were enough readings. */
+/** Arrivals and departures per second, over the last minute. Undefined until there are enough readings. */
 export function ratesOf({ points }: QueueFlow): { readonly in: number; readonly out: number } | undefined {
   const [first, last] = [points[0], points.at(-1)];
   if (first === undefined || last === undefined || last.atMs - first.atMs < SHORTEST_RATE_MS) return undefined;
@@ -113,7 +114,7 @@ export function ratesOf({ points }: QueueFlow): { readonly in: number; readonly 
   return { in: Math.max(0, last.came - then.came) / seconds, out: Math.max(0, last.left - then.left) / seconds };
 }
 
-/** How many tasks workers took in a second, over the last minute. Undefined unless others were withdrawn in that time. */
+/** Tasks that workers took per second, over the last minute. Undefined unless others were withdrawn in that time. */
 export function takenRateOf({ points }: QueueFlow): number | undefined {
   const last = points.at(-1);
   const first = points.findLast(({ atMs }) => atMs <= (last?.atMs ?? 0) - RATE_OVER_MS) ?? points[0];
@@ -122,19 +123,19 @@ export function takenRateOf({ points }: QueueFlow): number | undefined {
   return withdrawn === 0 ? undefined : (last.left - first.left - withdrawn) / ((last.atMs - first.atMs) / 1_000);
 }
 
-/** A rate as people write it in `rateLimit`: two digits, since more would only be noise. */
+/** Formats a rate as it is written in `rateLimit`, with two digits, since more would only be noise. */
 export function rateText(perSecond: number): string {
   const perMinute = perSecond * 60;
   return perMinute < 99.5 ? `${Math.round(perMinute)}/m` : `${Number(perSecond.toPrecision(2))}/s`;
 }
 
-/** Inverse of `rateText`. Undefined for any other text. */
+/** Inverse of `formatRate`. Undefined for any other text. */
 export function perSecondOf(rate = ''): number | undefined {
   const [, count, unit] = /^([\d.]+)\/([sm])$/.exec(rate) ?? [];
   return count === undefined ? undefined : Number(count) / (unit === 'm' ? 60 : 1);
 }
 
-/** Between two points, tasks come and leave evenly. */
+/** Interpolates linearly between two points. */
 function pointAt(points: readonly Point[], atMs: number): Point {
   const next = points.findIndex((point) => point.atMs >= atMs);
   const [one, other] = [points[next - 1], points[next]];
@@ -143,7 +144,7 @@ function pointAt(points: readonly Point[], atMs: number): Point {
   return { atMs, came: one.came + part * (other.came - one.came), left: one.left + part * (other.left - one.left) };
 }
 
-/** Replaces the last point while it is so young, or while nothing happens. */
+/** Appends a point, or replaces the last one if that is too recent or nothing has changed. */
 function withPoint(points: readonly Point[], point: Point): readonly Point[] {
   const [before, last] = points.slice(-2);
   if (before === undefined || last === undefined) return [...points, point];
@@ -158,7 +159,7 @@ function withPoint(points: readonly Point[], point: Point): readonly Point[] {
   return [...needed, point];
 }
 
-/** The place of the point that is missed least: the one whose neighbours are nearest to each other. */
+/** The index of the point whose removal loses least: the one whose neighbours are closest in time. */
 function densest(points: readonly Point[]): number {
   let [place, shortestMs] = [1, Infinity];
   // The last minute stays exact.

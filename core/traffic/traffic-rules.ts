@@ -1,43 +1,46 @@
+// The cluster-wide limits on a queue (pause, `maxInFlight`, rate limit, weight), the arithmetic of its rate limiter,
+// and the text in which the rules are stored in Redis. Older workers read that text too, so its format must stay
+// compatible.
 import { keyRulesText, needsCurrentWorkers, parseKeyRules, type KeyRules } from './key-rules.ts';
 
-/** What workers may take from a queue, all workers of the cluster together. */
+/** The limits apply to all workers of the cluster together. */
 export interface TrafficRules {
   readonly isPaused?: boolean;
-  /** How many tasks may be at workers at the same time. */
+  /** Maximum number of tasks that workers may hold at the same time. */
   readonly maxInFlight?: number;
-  /** The time between one task and the next. */
+  /** The rate limit, as the interval between two task starts. */
   readonly everyMs?: number;
-  /** How often the queue is served first, beside others of the same worker. Default: 1. */
+  /** How often the queue is served first, relative to the other queues of the same worker. Default: 1. */
   readonly weight?: number;
   readonly byKey?: KeyRules;
-  /** The operator takes the messages, as canvases. `arpeggio_celery` sends none to a queue without this. */
+  /** Set if the operator consumes the messages, as canvases. `arpeggio_celery` sends none to a queue without this. */
   readonly takesCanvases?: boolean;
   /**
-   * The messages of failed tasks become dead letters, and the queue keeps so many letters. It is no part of `rulesText`:
-   * workers take one message at a time from a queue that has such a text.
+   * If set, the messages of failed tasks become dead letters, and this is the maximum number that the queue retains. It
+   * is not part of `encodeTrafficRules`, because workers take one message at a time from a queue that has such a text.
    */
   readonly keptFailures?: number;
 }
 
-/** What happened on a queue, as far as its rules depend on it. */
+/** The state of a queue that its rules depend on. */
 export interface Traffic {
   readonly inFlight: number;
-  /** When the next task may begin, in milliseconds of the same clock as now. */
+  /** When the next task may start, in milliseconds on the same clock as `nowMs`. */
   readonly nextAtMs: number;
 }
 
 /**
- * Tasks that were not taken in time may be taken together, as many as belong to so long. So workers need to look only
- * twice in this time, however fast the rate is.
+ * The burst allowance of the rate limiter: starts that were missed within this time may be taken together. Workers
+ * therefore need to poll only twice in this time, however high the rate is.
  */
 export const CATCH_UP_MS = 100;
 
-/** How many tasks may begin at once if none did for long. */
+/** How many tasks may start at once after an idle period. */
 export function burstOf(everyMs: number): number {
   return Math.max(1, Math.floor(CATCH_UP_MS / everyMs));
 }
 
-/** How many tasks may begin within `withinMs` from now on. */
+/** How many tasks may start within `withinMs` from now. */
 export function startsWithin(
   rules: TrafficRules,
   { inFlight, nextAtMs }: Traffic,
@@ -52,7 +55,7 @@ export function startsWithin(
   return Math.min(places, Math.max(0, Math.floor((nowMs + withinMs - firstAtMs) / everyMs) + 1));
 }
 
-/** When the next task may begin after `count` have begun now. */
+/** When the next task may start, after `count` have started now. */
 export function nextAfter(
   everyMs: number,
   { nextAtMs }: Pick<Traffic, 'nextAtMs'>,
@@ -62,7 +65,7 @@ export function nextAfter(
   return Math.max(nextAtMs, nowMs - (burstOf(everyMs) - 1) * everyMs) + count * everyMs;
 }
 
-/** Reads what `rulesText` has written. */
+/** Inverse of `encodeTrafficRules`. */
 export function parseRules(text: string): TrafficRules {
   const [, own = text, sixth, byKey, reallyPaused = sixth] =
     /^((?:\d+ ){4}\d+) (\d) (.*\})(?: (\d))?$/s.exec(text) ?? [];
@@ -81,7 +84,7 @@ function parseOwnRules(text: string): TrafficRules {
   };
 }
 
-/** The text that a broker stores for these rules. Undefined if they say nothing about what workers may take. */
+/** The text that a broker stores for these rules. Undefined if they do not limit what workers may take. */
 export function storedText(rules: TrafficRules | undefined): string | undefined {
   if (rules === undefined) return undefined;
   const text = rulesText(rules);
@@ -89,12 +92,13 @@ export function storedText(rules: TrafficRules | undefined): string | undefined 
 }
 
 /**
- * The rules as brokers store them: whether the queue is paused, `maxInFlight`, microseconds between two tasks, and the
- * weight if it is not 1. A queue for canvases always has its weight, and then a 1.
+ * The rules as brokers store them: whether the queue is paused, `maxInFlight`, the microseconds between two tasks, and
+ * the weight if it is not 1. A queue for canvases always has its weight, followed by a 1.
  *
- * To workers that know no rules by key, a queue with such rules looks paused: they would break its mutex. Whether it
- * really is follows as the sixth number, and then `keyRulesText`. If workers of 0.4.0 would break the rules too, the sixth
- * number is 1, and the real value comes last. Since that text does not end with `}`, those workers also sort nothing.
+ * A keyed queue looks paused to workers that do not support keys, because they would violate its mutual exclusion.
+ * Whether it really is paused follows as the sixth number, and then `encodeKeyRules`. If workers of 0.4.0 would violate
+ * the rules too, the sixth number is 1, and the real value comes last. Since that text does not end with `}`, those
+ * workers also sort nothing.
  */
 export function rulesText({ byKey, ...rules }: TrafficRules): string {
   if (byKey === undefined) return ownRulesText(rules);
@@ -110,7 +114,7 @@ function ownRulesText(rules: TrafficRules): string {
   return [isPaused ? 1 : 0, maxInFlight, Math.round(everyMs * 1_000), ...more].join(' ');
 }
 
-/** Whether a text of `rulesText` says that the operator takes canvases from the queue. */
+/** Whether a text from `encodeTrafficRules` says that the operator takes canvases from the queue. */
 export function takesCanvases(text: string): boolean {
   return text.split(' ')[4] === '1';
 }

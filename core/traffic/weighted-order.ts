@@ -1,6 +1,6 @@
 /**
- * An order by chance, in which a thing with the weight 3 comes first three times as often as one with the weight 1.
- * `draw` returns numbers from 0 up to 1.
+ * A weighted random shuffle: an item with weight 3 comes first three times as often as one with weight 1. Decides the
+ * order in which a worker tries its queues. `random` returns numbers in [0, 1).
  */
 export function inWeightedOrder<T>(
   things: readonly T[],

@@ -1,19 +1,21 @@
+// The metrics that are sampled from TaskQueues and WorkerPools for the dashboard's trend charts, and how the samples of
+// a minute are aggregated into one point.
 import { msOf } from '../base/iso-date.ts';
 import type { PoolPoint, QueuePoint } from '../resources/queue-contents/trend.ts';
 import type { TaskQueue } from '../resources/task-queue.ts';
 import type { WorkerPool } from '../resources/worker-pool.ts';
 import { perSecondOf } from '../traffic/queue-flow.ts';
 
-/** One number for each measure, in their order. Undefined is unknown, which is never 0. */
+/** One number for each measure, in order. Undefined means unknown, which is different from 0. */
 export type Sample = readonly (number | undefined)[];
 
-/** The name of a number in a point, and how the samples of a minute become one number. */
+/** The name of a metric, and how its samples of a minute are aggregated: the maximum (`most`) or the mean. */
 export type Measure<Point = Record<string, unknown>> = readonly [
   name: Exclude<keyof Point, 'at'> & string,
   summary: 'most' | 'mean',
 ];
 
-/** The stored trends have their numbers in this order. A new measure goes to the end. */
+/** Stored trends have their numbers in this order, so append new measures at the end. */
 export const queueMeasures: readonly Measure<QueuePoint>[] = [
   ['waiting', 'most'],
   ['inFlight', 'most'],
@@ -22,7 +24,7 @@ export const queueMeasures: readonly Measure<QueuePoint>[] = [
   ['oldestSeconds', 'most'],
 ];
 
-/** The stored trends have their numbers in this order. A new measure goes to the end. */
+/** Stored trends have their numbers in this order, so append new measures at the end. */
 export const poolMeasures: readonly Measure<PoolPoint>[] = [
   ['desired', 'most'],
   ['ready', 'most'],
@@ -42,7 +44,7 @@ export function samplePool({ status = {} }: WorkerPool): Sample {
   return [lastDecision?.replicas, readyReplicas, slots?.busy, slots && slots.busy + slots.free];
 }
 
-/** Makes one sample of those of a minute. A number is unknown only if no sample knew it. */
+/** Aggregates the samples of a minute into one. A number is unknown only if it is unknown in every sample. */
 export function summarise(samples: readonly Sample[], measures: readonly Measure[]): Sample {
   return measures.map(([, summary], index) => {
     const known = samples.flatMap((sample) => sample[index] ?? []);

@@ -1,13 +1,11 @@
+// Encodes the per-minute metrics of queues and pools for storage in Redis, and decodes them. A page holds three hours
+// for one connection. It has one text that lists the minutes that the operator observed, and one text for each object
+// with the minutes in which its numbers changed. An idle queue therefore costs one entry per page.
+//
+// - observed minutes: `0! 1 2 7! 8 `, where `!` marks a minute for which every object has an entry
+// - one object: `0:3,1,,,12 2:0,0,0,0,0 7:0,0,0,0,0 `
 import type { Sample } from './measures.ts';
 
-/**
- * How trends are stored. A page holds three hours of all queues and pools of a connection. It has one text that lists the
- * minutes which the operator saw, and one text for each object with the minutes in which its numbers changed. So an idle
- * queue costs one entry a page.
- *
- *   seen:    `0! 1 2 7! 8 `       `!` marks a minute for which every object has an entry
- *   object:  `0:3,1,,,12 2:0,0,0,0,0 7:0,0,0,0,0 `
- */
 
 export const minuteMs = 60_000;
 export const pageMinutes = 180;
@@ -15,7 +13,7 @@ export const keptMinutes = 24 * 60;
 
 /** The numbers of all objects of a connection in one minute, by their UIDs. */
 export interface MinuteOfObjects {
-  /** Since 1970. */
+  /** Minutes since 1970. */
   readonly minute: number;
   readonly samples: ReadonlyMap<string, Sample>;
 }
@@ -25,7 +23,7 @@ export interface PageAddition {
   readonly page: number;
   /** The minute within the page. */
   readonly place: number;
-  /** False if `entries` has only the differences from the minute before. */
+  /** False if `entries` has only the differences from the previous minute. */
   readonly isWhole: boolean;
   readonly entries: ReadonlyMap<string, string>;
 }
@@ -57,7 +55,10 @@ function textOf(sample: Sample = []): string {
   return sample.every((each) => each === undefined) ? '' : sample.join(',');
 }
 
-/** The minutes of a page in which something was known of the object, by the minutes since 1970. */
+/**
+ * Decodes the samples of one object from a page, keyed by minutes since 1970. Minutes in which nothing was known are
+ * omitted.
+ */
 export function samplesIn({ page, seen, entries }: StoredPage): ReadonlyMap<number, Sample> {
   const changes = new Map(wordsOf(entries).map((entry) => entry.split(':', 2) as [string, string]));
   const samples = new Map<number, Sample>();

@@ -1,3 +1,5 @@
+// Part of `kubectl arpeggio why`: finds the problems of a pool's Celery beat in the pool's status. The beat may not be
+// sending, an entry may fail to be sent, its task may keep failing, or runs may have been missed.
 import type { BeatEntry, BeatFailing, BeatStatus } from '#core/resources/beat-status.ts';
 import { pluginCommand, shellWord } from './commands.ts';
 import { rootIn, troubleOf } from './root.ts';
@@ -5,10 +7,10 @@ import { conditionOf, counted, type PoolSeen, type Trouble } from './why.ts';
 
 const mostEntries = 10;
 
-/** One failure may be bad luck. */
+/** The number of consecutive failures from which an entry is reported. A single failure may be bad luck. */
 const failingFrom = 2;
 
-/** The entries that could not be sent or whose task keeps failing, as many as an answer names. */
+/** Returns the entries that could not be sent or whose task keeps failing, up to the number that is reported. */
 export function failedEntries(beat: BeatStatus | undefined): readonly BeatEntry[] {
   return beat?.entries.filter((entry) => entry.error !== undefined || keepsFailing(entry)).slice(0, mostEntries) ?? [];
 }
@@ -17,12 +19,12 @@ function keepsFailing({ failing }: BeatEntry): boolean {
   return (failing?.runs ?? 0) >= failingFrom;
 }
 
-/** `failed 3 times in a row, last with KeyError('shop')` */
+/** Describes the failures of an entry: `failed 3 times in a row, last with KeyError('shop')`. */
 export function failingWords({ runs, error }: BeatFailing): string {
   return runs === 1 ? `failed with ${error}` : `failed ${runs} times in a row, last with ${error}`;
 }
 
-/** For the condition of a beat that sends: the first entry that fails. Undefined if none does. */
+/** Describes the first failing entry, for the condition of a beat that is sending. Undefined if no entry fails. */
 export function failedEntriesText(beat: BeatStatus | undefined): string | undefined {
   const [first, ...others] = failedEntries(beat);
   if (first === undefined) return undefined;
@@ -47,7 +49,10 @@ function entryTroubles(entry: BeatEntry, { metadata }: PoolSeen): readonly Troub
   return [troubleOf({ cause: 'BeatTaskFails', sentence, command })];
 }
 
-/** Why the beat of a pool does not send its schedule, or entries of it, or sends them in vain. A beat that only starts needs nobody. */
+/**
+ * Explains why a pool's beat does not send its schedule or some entries, or why their tasks fail. A beat that is merely
+ * starting is not a problem.
+ */
 export function beatTroubles(pool: PoolSeen): readonly Trouble[] {
   const lead = `the beat of WorkerPool ${pool.metadata.name}`;
   const command = pluginCommand('beat', pool.metadata);
@@ -63,7 +68,7 @@ export function beatTroubles(pool: PoolSeen): readonly Trouble[] {
   return [troubleOf({ cause: 'BeatNotSending', sentence, command }, rootIn(message)), ...ofEntries];
 }
 
-/** Runs that were missed are over, but somebody may be asking about them. */
+/** Reports missed runs as a warning. They are in the past, but they may be what the user is asking about. */
 export function missedRuns({ metadata, status }: PoolSeen): readonly Trouble[] {
   const missed = status?.beat?.entries.filter((entry) => entry.missed > 0) ?? [];
   const [latest] = missed.toSorted((a, b) => ((a.lastMissedAt ?? '') < (b.lastMissedAt ?? '') ? 1 : -1));

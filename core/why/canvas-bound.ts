@@ -1,9 +1,11 @@
+// Part of `kubectl arpeggio why`: explains which limit stops the operator from starting the canvases that clients have
+// sent to a TaskQueue, and gives the command that helps.
 import { limits } from '../base/limits.ts';
 import { patchCommand } from './commands.ts';
 import { listQueues } from './why-routing.ts';
 import { conditionOf, type Cause, type QueueSeen } from './why.ts';
 
-/** The bound that holds back the canvases of a queue, if one does. */
+/** Returns undefined if no limit holds the queue's canvases back. */
 export function canvasBound(queue: QueueSeen): Cause | undefined {
   const { metadata, spec } = queue;
   const { status, reason, message } = conditionOf(queue, 'TakesCanvases') ?? {};

@@ -1,3 +1,6 @@
+// Diagnoses why the tasks that wait in a TaskQueue do not start: a broken connection, a pause, a limit, or pools that
+// are missing, broken or full. `kubectl arpeggio why`, the dashboard and the status of a Workflow all use this one
+// diagnosis.
 import { inFlightLimit, placesOfEarlyTasks, rateLimit } from './queue-limits.ts';
 import { canvasBound } from './canvas-bound.ts';
 import { appendCommand, pluginCommand } from './commands.ts';
@@ -9,8 +12,8 @@ import { connectionTrouble, valueStoreTrouble } from './queue-trouble.ts';
 import { conditionOf, holdsUp, type Cause, type PoolSeen, type QueueSeen, type Surroundings } from './why.ts';
 
 /**
- * The one judgement of why a task that waits in this queue does not begin. It looks only at the queue, at its limits, and
- * at the pools that serve it. If these explain nothing, the cause is `Unknown`.
+ * Returns the main cause. Considers only the queue, its limits, and the pools that serve it. If these explain nothing,
+ * the cause is `Unknown`.
  */
 export function causeIn(queue: QueueSeen, around: Surroundings): Cause {
   const closed = connectionTrouble(queue) ?? pausesOf(queue, around)[0];
@@ -21,31 +24,34 @@ export function causeIn(queue: QueueSeen, around: Surroundings): Cause {
   const able = serving.filter((pool) => poolStop(pool, around, queue) === undefined);
   if (able.length > 0) return keyHold(queue, false) ?? inFlightLimit(queue) ?? paceOf(queue, able, around);
   const stops = serving.flatMap((pool) => poolStop(pool, around, queue) ?? []);
-  // A pool that somebody has stopped is the quicker way out than a broken one.
+  // Prefers a pool that somebody has stopped, because that is quicker to fix than a broken one.
   return stops.reduce((best, stop) => (best.cause === 'PoolBroken' && stop.cause !== 'PoolBroken' ? stop : best));
 }
 
-/** Everything that a person must mend before a task of this queue begins. The cause of `causeIn` is the first. */
+/** Returns everything that a person must fix before a task of this queue can start. The main cause comes first. */
 export function blockersIn(queue: QueueSeen, around: Surroundings): readonly Cause[] {
   const first = causeIn(queue, around);
   if (!holdsUp(first)) return [];
   const stops = (poolsServing(queue, around) ?? []).map((pool) => poolStops(pool, around, queue));
   const ofPools = stops.every((each) => each.length > 0) ? stops.flat() : [];
   const all = [first, ...pausesOf(queue, around), ...ofPools];
-  // The pools of a broken connection only repeat that.
+  // The faults of pools on a broken connection only repeat that cause.
   const isEcho = ({ root }: Cause): boolean => first.cause === 'ConnectionNotReady' && root !== undefined;
   return all.filter(
     (cause, at) => !isEcho(cause) && all.findIndex(({ sentence }) => sentence === cause.sentence) === at,
   );
 }
 
-/** The pools of a queue that do not get all their pods. Its tasks wait longer for that, even if another pool works. */
+/**
+ * Returns the faults of the queue's pools that cannot run all their pods. Tasks wait longer for them, even if another
+ * pool works.
+ */
 export function faultsBehind(queue: QueueSeen, around: Surroundings): readonly Cause[] {
   const faults = (poolsServing(queue, around) ?? []).flatMap((pool) => faultCause(pool, around) ?? []);
   return faults.filter(({ root }) => root === undefined);
 }
 
-/** The TaskQueues that are the same queue in the broker. */
+/** Returns the TaskQueues that refer to the same queue in the broker. */
 function namesakesOf(queue: QueueSeen, { queues = [] }: Surroundings): readonly QueueSeen[] {
   return [queue, ...queuesByPlace(queues, [placeOf(queue)])];
 }
@@ -65,10 +71,10 @@ function pausesOf(queue: QueueSeen, around: Surroundings): readonly Cause[] {
   }));
 }
 
-/** The way out for a queue from which no worker takes anything. */
+/** The advice for a queue that no worker serves. */
 export const wayToServe = 'make one whose spec.queues names it, or start a Celery worker for it';
 
-/** Celery workers outside of pools may serve a queue, so only a queue that stands still counts as unserved. */
+/** Celery workers outside pools may serve a queue, so only a stalled queue counts as unserved. */
 function withoutPools(queue: QueueSeen, around: Surroundings): Cause {
   const { name, namespace } = queue.metadata;
   if (around.firstHand?.isStalled ?? conditionOf(queue, 'Ready')?.reason === 'NoWorkerPool') {
@@ -87,7 +93,7 @@ function withoutPools(queue: QueueSeen, around: Surroundings): Cause {
   return unknown(`no WorkerPool serves TaskQueue ${name}, but a Celery worker outside of pools may`);
 }
 
-/** The working pools on the connection of the queue. */
+/** Returns the working pools on the queue's connection. */
 function poolsThatCouldServe(queue: QueueSeen, around: Surroundings): readonly PoolSeen[] {
   const { queues = [], pools = [] } = around;
   const near = new Set(
@@ -98,7 +104,7 @@ function poolsThatCouldServe(queue: QueueSeen, around: Surroundings): readonly P
   );
 }
 
-/** The cause if some pools can take the tasks. */
+/** Returns the cause if some pools can take the tasks, but not fast enough. */
 function paceOf(queue: QueueSeen, able: readonly PoolSeen[], around: Surroundings): Cause {
   const roomy = able.find((pool) => hasRoom(pool, queue));
   const limit = rateLimit(queue, able, roomy !== undefined);
@@ -106,7 +112,7 @@ function paceOf(queue: QueueSeen, able: readonly PoolSeen[], around: Surrounding
   if (roomy !== undefined) return inSpiteOfRoom(queue, roomy);
   const starting = able.map((pool) => startingPods(pool, around)).find((cause) => cause !== undefined);
   const full = able.flatMap((pool) => fullPool(pool, around) ?? []);
-  // A worker keeps its slot while it tries to store a result.
+  // A worker's slot stays busy while it tries to store a result.
   const busy = full.length === 0 ? undefined : (valueStoreTrouble(queue) ?? full[0]);
   return starting ?? busy ?? unknown('its pools have not reported their slots');
 }

@@ -1,20 +1,28 @@
+// Builds the `kubectl` commands that `kubectl arpeggio why` suggests as a next step, complete with namespace and shell
+// quoting, so that users can paste them.
 import type { ObjectMetadata } from '#core/resources/object-metadata.ts';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 
 type Named = Pick<ObjectMetadata, 'name' | 'namespace'>;
 
-/** `kubectl arpeggio retry nightly -n ml`; words that end in `/` say the kind, as in `resume queue/mail`. */
+/**
+ * Builds a command of the plugin, such as `kubectl arpeggio retry nightly -n ml`. If `subcommand` ends in `/`, it names
+ * the kind, as in `resume queue/mail`.
+ */
 export function pluginCommand(words: string, { name, namespace }: Named, rest = ''): string {
   return `kubectl arpeggio ${words}${words.endsWith('/') ? '' : ' '}${name} -n ${namespace}${rest === '' ? '' : ` ${rest}`}`;
 }
 
-/** A change of `spec` with the tools that everybody has. The full name of the resource cannot mean one of another product. */
+/**
+ * Builds a change of `spec` with plain kubectl. The resource is named in full, so that it cannot mean that of another
+ * product.
+ */
 export function patchCommand(plural: string, { name, namespace }: Named, spec: object): string {
   return `kubectl patch ${plural}.arpeggio.dev ${name} -n ${namespace} --type merge -p ${shellWord(JSON.stringify({ spec }))}`;
 }
 
-/** One word for a POSIX shell, whatever the text contains. */
+/** Quotes any text as one word for a POSIX shell. */
 export function shellWord(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }
@@ -23,7 +31,7 @@ export function scaleCommand({ name, namespace }: Named, replicas: number): stri
   return `kubectl scale workerpools.arpeggio.dev ${name} -n ${namespace} --replicas=${replicas}`;
 }
 
-/** Adds a value to a list of `spec`, and keeps what others have added since. */
+/** Appends a value to a list in `spec`, and preserves what others have added in the meantime. */
 export function appendCommand(plural: string, object: Named, list: string, value: string): string {
   return jsonPatchCommand(plural, object, [{ op: 'add', path: `/spec/${list}/-`, value }]);
 }
@@ -44,18 +52,21 @@ export function doctorCommand({ namespace }: Pick<Named, 'namespace'>): string {
   return `kubectl arpeggio doctor -n ${namespace}`;
 }
 
-/** What `patchCommand` and `describeCommand` take for a run, with or without a Workflow. */
+/** Returns the resource name that `patchCommand` and `describeCommand` need for a Workflow or a CanvasRun. */
 export function pluralOfRun(run: Pick<Workflow, 'apiVersion'>): string {
   return isCanvasRun(run) ? 'canvasruns.data' : 'workflows';
 }
 
-/** Creates a TaskQueue that takes whatever no other queue takes, or only what names it. */
+/**
+ * Builds the command that creates a TaskQueue with default settings. It takes the tasks that no other queue takes, or
+ * only those that name it.
+ */
 export function createQueueCommand(name: string, namespace: string): string {
   const queue = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'TaskQueue', metadata: { name } };
   return `echo '${JSON.stringify(queue)}' | kubectl apply -n ${namespace} -f -`;
 }
 
-/** Of the pods of a pool. */
+/** Builds a command for all pods of a pool. */
 export function podsCommand(verb: string, { name, namespace }: Named, rest = ''): string {
   return `kubectl ${verb} -n ${namespace} -l arpeggio.dev/pool=${name}${rest === '' ? '' : ` ${rest}`}`;
 }

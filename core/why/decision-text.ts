@@ -1,9 +1,10 @@
+// Describes the autoscaler's last decision for a WorkerPool in words: the number of pods, and the reason for it.
 import { scalingDecisionReasons } from '#core/resources/reasons.ts';
 import type { ScalingDecision } from '#core/resources/scaling-decision.ts';
 
 const reasons: Readonly<Record<string, string | undefined>> = scalingDecisionReasons;
 
-/** A decision about the size of a pool in words: `4 pods: the work needs as many`. */
+/** For example, `4 pods: the work needs as many`. */
 export function decisionText({
   replicas,
   reason,

@@ -1,3 +1,5 @@
+// Adds the runs that failed in the last day to the findings that `kubectl arpeggio doctor` and the dashboard show. Runs
+// that failed in the same way are merged into one finding.
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import { scheduleLabel } from '#core/schedules/scheduled-run.ts';
 import { troubleOf } from './root.ts';
@@ -5,18 +7,18 @@ import type { Finding, Subject } from './troubles.ts';
 import { failingRoot } from './why-schedule.ts';
 import type { Why } from './why.ts';
 
-/** What the judgement of failures needs of a run, which may also be live or have succeeded. */
+/** What the diagnosis needs to know about a run, which may also be live or have succeeded. */
 export interface RunOutcome {
   readonly name: string;
   readonly state: string;
   readonly why: Why;
-  /** When it ended, or else when it was made. */
+  /** When the run ended, or else when it was created. */
   readonly atMs: number;
   /** Each as `key=value`. */
   readonly labels: readonly string[];
 }
 
-/** A failure is named for a day. */
+/** How long a failure is reported. */
 const recentMs = 24 * 3_600_000;
 
 const failedStates: ReadonlySet<string> = new Set<WorkflowReason>([
@@ -33,8 +35,7 @@ export function hasFailed({ state }: { readonly state: string }): boolean {
 }
 
 /**
- * Adds the runs that failed within the last day, the latest first, for `doctor` and the dashboard. Runs that failed alike
- * have one finding, and those of a failing schedule belong to its finding.
+ * Adds the recently failed runs, latest first. The runs of a failing schedule are attached to that schedule's finding.
  */
 export function withFailedRuns(
   found: readonly Finding[],

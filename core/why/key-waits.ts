@@ -1,10 +1,12 @@
+// Part of `kubectl arpeggio why`: explains when the per-key limits (`perKey`) or the deduplication (`unique`) of a
+// TaskQueue hold tasks back, in which case more pods would not help.
 import type { Parked } from '../resources/queue-contents/parked.ts';
 import { pluginCommand, shellWord } from './commands.ts';
 import { counted, type Cause, type QueueSeen, type Why } from './why.ts';
 
 /**
- * The cause if `perKey` or `unique` holds the tasks of a queue back, so that no further pod would help. It names no key,
- * because everybody who sees the queue may read it.
+ * Returns the cause if `perKey` or `unique` blocks the tasks of a queue. The message names no key, because everybody
+ * who can see the queue may read it.
  */
 export function keyHold(queue: QueueSeen, hasRoom: boolean): Cause | undefined {
   const { parked = 0, startable } = queue.status ?? {};
@@ -12,7 +14,10 @@ export function keyHold(queue: QueueSeen, hasRoom: boolean): Cause | undefined {
   return isHeld ? rulesOf(queue) : undefined;
 }
 
-/** Whether the queue's own limit lets all tasks begin that their keys allow. Otherwise that one is the tighter. */
+/**
+ * Whether the queue's own `maxInFlight` admits all tasks that their keys allow. Otherwise that limit is the tighter
+ * one.
+ */
 function fitsQueue({ spec: { maxInFlight = Infinity }, status }: QueueSeen): boolean {
   return (status?.inFlight ?? 0) + (status?.startable ?? 0) <= maxInFlight;
 }
@@ -40,7 +45,7 @@ function rulesOf({ metadata, spec: { perKey, unique = [] } }: QueueSeen): Cause 
   return { cause: 'EqualCall', sentence: `by unique of TaskQueue ${metadata.name}, ${equal}`, command };
 }
 
-/** The rule that holds one parked task. Undefined if none does. */
+/** Returns the rule that blocks one parked task, or undefined if none does. */
 export function holdOf(
   { reason, survivor }: Parked,
   queue: { readonly namespace: string; readonly name: string },
@@ -55,7 +60,7 @@ export function holdOf(
 export const unreadableWayOut =
   'arguments that are pickled, compressed or very large cannot be read, so such tasks count as one key: send the key in a header, and name that in perKey.key, such as headers.tenant';
 
-/** Undefined unless the key of the task cannot be read. */
+/** Returns advice if the task's key cannot be read, otherwise undefined. */
 export function wayOutFor(parked: Parked | undefined): Why | undefined {
   return parked?.line === 'Unreadable' ? { sentence: unreadableWayOut } : undefined;
 }

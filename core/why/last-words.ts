@@ -1,11 +1,14 @@
+// Extracts the reason for a crash from the last output of a container: the exception at the end of a Python traceback,
+// or else the last line.
+
 const tracebackStart = 'Traceback (most recent call last):';
-/** The kubelet keeps only the end of the output, so the start of a traceback may be missing. */
+/**
+ * Matches a frame of a traceback. The kubelet retains only the end of the output, so the first line of the traceback
+ * may be missing.
+ */
 const frame = /^\s+File ".*", line \d+/;
 
-/**
- * The part of a container's last output that says why it ended: the exception that ends a Python traceback, or else
- * the last line.
- */
+/** Returns the reason as a single line. */
 export function lastWords(output: string): string {
   const lines = output.split('\n').filter((line) => line.trim() !== '');
   const lastFrame = lines.findLastIndex((line) => frame.test(line) || line.endsWith(tracebackStart));

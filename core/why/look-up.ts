@@ -1,6 +1,8 @@
+// Lookups of TaskQueues, WorkerPools and runs by name or queue, for the diagnoses in this folder. They use cached
+// indexes, because the dashboard diagnoses every queue and pool against the same lists.
 import type { PoolSeen, QueueSeen, RunSeen } from './why.ts';
 
-/* The dashboard judges every queue and pool against the same lists. Those never change, so each is indexed once. */
+/* Builds a lookup that indexes each list once. The lists must never change. */
 
 function lookUpBy<Item>(keysOf: (item: Item) => readonly string[]) {
   const indexes = new WeakMap<readonly Item[], Map<string, Item[]>>();
@@ -22,7 +24,7 @@ function lookUpBy<Item>(keysOf: (item: Item) => readonly string[]) {
   };
 }
 
-/** It is the same for TaskQueues that are one queue in the broker. */
+/** Returns a key that is equal for TaskQueues that refer to the same queue in the broker. */
 export function placeOf({ metadata, spec }: QueueSeen): string {
   return `${spec.connection} ${spec.queueName ?? metadata.name}`;
 }

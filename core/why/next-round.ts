@@ -1,20 +1,25 @@
+// Builds the patch that retries an ended Workflow, so that its failed tasks run again in a new round. It raises
+// `spec.retryFailed`, and resets the fields that would end that round immediately.
 import { parseDurationMs } from '#core/base/duration.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 
-/** What to change in `spec`, all in one step, so that a run that has ended runs again what failed. */
+/** The changes of `spec`, which must be applied in one patch. */
 export interface NextRound {
   readonly retryFailed: number;
   readonly cancel?: false;
-  /** The field stays in the spec, so that of an earlier round would hold for this one too. */
+  /** The field stays in the spec, so the value of an earlier round would otherwise apply to this one too. */
   readonly retryItems?: boolean;
-  /** There if the deadline has passed. It counts from the beginning for all rounds, so the next one would end at once. */
+  /**
+   * Present if the deadline has passed. It counts from the start of the first round, so the next round would end
+   * immediately.
+   */
   readonly deadline?: null;
 }
 
 const withoutSuccess: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
 
-/** Whether a run has ended in a way after which a raised `retryFailed` begins a round. */
+/** Whether a run has ended in a state in which raising `retryFailed` starts another round. */
 export function mayRunAgain({ spec, status: { state, failed = 0 } = {} }: Pick<Workflow, 'spec' | 'status'>): boolean {
   if (state !== 'Succeeded') return withoutSuccess.has(state);
   return failed > 0 && (spec as { readonly retryItems?: boolean }).retryItems === true;
@@ -34,7 +39,7 @@ export function nextRound(workflow: Pick<Workflow, 'spec' | 'status'>, nowMs: nu
   };
 }
 
-/** A run that never began has its whole time before it. */
+/** Whether the deadline has passed. It has not for a run that never began. */
 function isOverdue({ spec, status }: Pick<Workflow, 'spec' | 'status'>, nowMs: number): boolean {
   const { deadline } = spec as { readonly deadline?: string | null };
   const lengthMs = parseDurationMs(deadline ?? '');

@@ -1,3 +1,6 @@
+// Part of `kubectl arpeggio why`: checks whether a WorkerPool has a free slot, and otherwise explains why it has no
+// more capacity. Its pods may be starting, it may be at its maximum size, or its autoscaler may be configured to let
+// tasks wait.
 import { patchCommand, podsCommand, scaleCommand } from './commands.ts';
 import { faultCause } from './pool-stop.ts';
 import { conditionOf, counted, type Cause, type PoolSeen, type QueueSeen, type Surroundings } from './why.ts';
@@ -7,8 +10,8 @@ function wantsMorePods(pool: PoolSeen): boolean {
 }
 
 /**
- * Whether a pool has a slot for a task of this queue. With short tasks a slot is often seen free for a moment. So a busy
- * pool at its limit has no room, unless the queue has a limit that may keep the slot free.
+ * Whether a pool has a free slot for a task of this queue. With short tasks, a slot is often observed free for a
+ * moment. So a busy pool at its maximum size counts as full, unless the queue has a limit that may keep the slot free.
  */
 export function hasRoom(pool: PoolSeen, { spec }: QueueSeen): boolean {
   const { busy = 0, free = 0 } = pool.status?.slots ?? {};
@@ -16,14 +19,17 @@ export function hasRoom(pool: PoolSeen, { spec }: QueueSeen): boolean {
   return free > 0 && (isLimited || busy === 0 || !wantsMorePods(pool));
 }
 
-/** Whether the autoscaler could add a pod and sees no need for one. A busy pool that lets tasks wait has its own reason. */
+/**
+ * Whether the autoscaler could add a pod but sees no need for one. False for a busy pool that is configured to let
+ * tasks wait, which has its own cause.
+ */
 export function isIdleByChoice(pool: PoolSeen): boolean {
   const { replicas = 0, readyReplicas = 0, slots } = pool.status ?? {};
   if (letsTasksWait(pool) && (slots?.busy ?? 0) > 0) return false;
   return pool.spec.autoscaling !== undefined && !wantsMorePods(pool) && readyReplicas >= replicas;
 }
 
-/** Pods of the pool are on their way. A pod that cannot run is not. */
+/** Returns the cause if pods of the pool are starting. A pod that cannot run does not count. */
 export function startingPods(pool: PoolSeen, around: Surroundings): Cause | undefined {
   const { metadata, status: { replicas = 0, readyReplicas = 0 } = {} } = pool;
   const { name } = metadata;
@@ -36,7 +42,7 @@ export function startingPods(pool: PoolSeen, around: Surroundings): Cause | unde
   return { cause: 'PodsStarting', pool: name, sentence, command: podsCommand('get pods', metadata) };
 }
 
-/** Why a pool without room gets no further pod. Undefined if it is not known that its slots are busy. */
+/** Returns why a full pool gets no further pod. Undefined unless its slots are known to be busy. */
 export function fullPool(pool: PoolSeen, around: Surroundings): Cause | undefined {
   const fault = faultCause(pool, around);
   if (fault !== undefined) return fault;
@@ -68,7 +74,7 @@ function letsTasksWait({ spec: { autoscaling } }: PoolSeen): boolean {
   return autoscaling?.targetWait !== undefined || (autoscaling?.tasksPerSlot ?? 1) > 1;
 }
 
-/** The pool is busy, and its autoscaler has not asked for another pod. */
+/** The cause for a busy pool whose autoscaler has not requested another pod. */
 function patientPool({ metadata, spec: { autoscaling } }: PoolSeen): Cause {
   const busy = { cause: 'SlotsBusy', pool: metadata.name } as const;
   const fact = `all slots of WorkerPool ${metadata.name} are busy`;
@@ -82,7 +88,7 @@ function patientPool({ metadata, spec: { autoscaling } }: PoolSeen): Cause {
   return { ...busy, sentence: `${fact}, and its tasksPerSlot allows ${tasksPerSlot} tasks for each`, command };
 }
 
-/** `2 of 6 slots busy` */
+/** Formats the slots of a pool: `2 of 6 slots busy`. */
 export function slotsText({ status }: PoolSeen): string {
   const { busy = 0, free = 0 } = status?.slots ?? {};
   return `${busy} of ${counted(busy + free, 'slot')} busy`;

@@ -1,3 +1,6 @@
+// Part of `kubectl arpeggio why`: explains why a WorkerPool takes no tasks or cannot run its pods. It may be paused or
+// scaled to zero, its workers may be too old, or its pods may crash or be unschedulable. Each cause comes with a
+// command that helps.
 import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import { keyRulesOf } from '#core/resources/key-rules-of.ts';
@@ -6,12 +9,12 @@ import { createQueueCommand, describeCommand, pluginCommand, podsCommand, scaleC
 import { rootIn } from './root.ts';
 import { conditionOf, type Cause, type PoolFault, type PoolSeen, type QueueSeen, type Surroundings } from './why.ts';
 
-/** Why a pool takes no task of a queue at all. Undefined if it takes some, or will by itself. */
+/** Returns why a pool takes no task of a queue at all. Undefined if it takes some, or will without intervention. */
 export function poolStop(pool: PoolSeen, around: Surroundings, queue: QueueSeen): Cause | undefined {
   return poolStops(pool, around, queue)[0];
 }
 
-/** Every reason for that. */
+/** Returns every reason why a pool takes no task of a queue. */
 export function poolStops(pool: PoolSeen, around: Surroundings, queue: QueueSeen): readonly Cause[] {
   const broken = faultCauses(pool, around).filter(({ cause }) => cause === 'PoolBroken');
   const isAffected =
@@ -19,7 +22,10 @@ export function poolStops(pool: PoolSeen, around: Surroundings, queue: QueueSeen
   return [...chosenStops(pool), ...broken, ...(isAffected ? tooOldWorkers(pool) : [])];
 }
 
-/** Their pods run, and they serve the queues whose rules they support as before. */
+/**
+ * Returns the cause if the pool's workers are too old for the key rules of a queue. Their pods run, and they still
+ * serve the queues whose rules they support.
+ */
 export function tooOldWorkers(pool: PoolSeen): readonly Cause[] {
   const [{ name }, ready] = [pool.metadata, conditionOf(pool, 'Ready')];
   if (ready?.reason !== 'WorkersTooOld') return [];
@@ -27,7 +33,7 @@ export function tooOldWorkers(pool: PoolSeen): readonly Cause[] {
   return [{ cause: 'PoolBroken', pool: name, sentence, command: describeCommand('workerpools', pool.metadata) }];
 }
 
-/** How somebody has stopped the pool. */
+/** Returns the ways in which somebody has deliberately stopped the pool. */
 export function chosenStops({ metadata, spec }: PoolSeen): readonly Cause[] {
   const { name } = metadata;
   const stops: Cause[] = [];
@@ -42,12 +48,12 @@ export function chosenStops({ metadata, spec }: PoolSeen): readonly Cause[] {
   return stops;
 }
 
-/** Why a pool cannot run all its pods, or any of them. */
+/** Returns why a pool cannot run some or all of its pods. */
 export function faultCause(pool: PoolSeen, around: Surroundings): Cause | undefined {
   return faultCauses(pool, around)[0];
 }
 
-/** Every reason for that: a quota may refuse one pod while another finds no node. */
+/** Returns every such reason: a quota may reject one pod while another finds no node. */
 export function faultCauses(pool: PoolSeen, { firstHand }: Surroundings): readonly Cause[] {
   const faults = firstHand === undefined ? shownFaults(pool) : [firstHand.faultOf(pool) ?? []].flat();
   const { name } = pool.metadata;
@@ -61,7 +67,7 @@ export function faultCauses(pool: PoolSeen, { firstHand }: Surroundings): readon
   }));
 }
 
-/** The first fault that the conditions of a pool show. */
+/** Returns the first fault in the conditions of a pool. */
 export function shownFault(pool: Pick<PoolSeen, 'status'>): PoolFault | undefined {
   return shownFaults(pool)[0];
 }
@@ -74,7 +80,7 @@ function shownFaults(pool: Pick<PoolSeen, 'status'>): readonly PoolFault[] {
   return failing.map(({ reason, message }) => ({ reason, message, running }));
 }
 
-/** Where pods find no node, Stuck only repeats that. */
+/** If pods are unschedulable, `Stuck` only repeats that. */
 function isFault({ status, reason }: Condition, areHomeless: boolean): boolean {
   if (reason === 'Stuck' || reason === 'PartlyStuck') return !areHomeless;
   return status === 'False' && reason !== 'Progressing';

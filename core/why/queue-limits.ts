@@ -1,3 +1,5 @@
+// Part of `kubectl arpeggio why`: explains when the `maxInFlight` or `rateLimit` of a TaskQueue is what holds its tasks
+// back, and gives the command that raises the limit.
 import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
 import { patchCommand } from './commands.ts';
 import { isIdleByChoice } from './pool-room.ts';
@@ -6,7 +8,7 @@ import { counted, type Cause, type PoolSeen, type QueueSeen } from './why.ts';
 /** The largest `maxInFlight` that a TaskQueue may have. */
 const mostInFlight = 10_000;
 
-/** The cause if the queue has all the tasks in flight that it may have. */
+/** Returns the cause if the queue has reached `maxInFlight`. */
 export function inFlightLimit({ metadata, spec: { maxInFlight }, status }: QueueSeen): Cause | undefined {
   const inFlight = status?.inFlight ?? 0;
   if (maxInFlight === undefined || inFlight < maxInFlight) return undefined;
@@ -16,13 +18,13 @@ export function inFlightLimit({ metadata, spec: { maxInFlight }, status }: Queue
 }
 
 /**
- * The cause if tasks wait beside a free slot, and messages may wait for their eta in workers. Those messages have a
- * place under `maxInFlight`, but status does not count them as in flight.
+ * Returns the cause if tasks wait although a slot is free, and messages may be waiting for their eta in workers. Those
+ * messages hold a permit under `maxInFlight`, but the status does not count them as in flight.
  */
 export function placesOfEarlyTasks({ metadata, spec: { maxInFlight, etaWaitsIn } }: QueueSeen): Cause | undefined {
   if (maxInFlight === undefined || etaWaitsIn !== 'Worker') return undefined;
   const early = 'with etaWaitsIn: Worker, tasks that wait for a countdown or a retry count as well';
-  // Workers keep the messages that they have, so the limit must rise as well.
+  // Workers keep the messages that they already have, so the limit must be raised as well.
   const spec = { etaWaitsIn: 'Redis', maxInFlight: Math.min(mostInFlight, maxInFlight * 2) };
   return {
     cause: 'MaxInFlight',
@@ -35,12 +37,14 @@ function inFlightText(name: string, maxInFlight: number): string {
   return `maxInFlight of TaskQueue ${name} lets ${counted(maxInFlight, 'task')} run at once`;
 }
 
-/** A queue that gives out this part of its rate is held by the rate. The measured rate is a mean over a minute. */
+/**
+ * A queue that delivers this fraction of its rate limit counts as throttled. The measured rate is a mean over a minute.
+ */
 const nearRate = 0.8;
-/** A rate with a shorter time between two tasks would have let one begin within the minute that is measured. */
+/** A rate limit with at most this interval would have let a task start within the measured minute. */
 const seenWithinMs = 30_000;
 
-/** The cause if `rateLimit` holds tasks back: the queue runs at its rate, or its pools could do more. */
+/** Returns the cause if `rateLimit` holds tasks back: the queue runs at its rate, or its pools could do more. */
 export function rateLimit(queue: QueueSeen, pools: readonly PoolSeen[], hasRoom: boolean): Cause | undefined {
   const { metadata, spec, status: { rateOut = '' } = {} } = queue;
   if (spec.rateLimit === undefined) return undefined;

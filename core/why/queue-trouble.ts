@@ -1,3 +1,5 @@
+// Part of `kubectl arpeggio why`: the faults of a TaskQueue's infrastructure. Its connection may be broken, its store
+// for large values may be unavailable, or tasks may be stranded where the queue was before it moved.
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import { describeCommand, patchCommand } from './commands.ts';
 import { leftBehindText } from './left-behind.ts';
@@ -28,7 +30,7 @@ export function connectionTrouble(queue: QueueSeen): Cause | undefined {
   };
 }
 
-/** The store for large results does not work, so tasks that have one cannot end. */
+/** Returns the cause if the store for large values does not work, so that tasks with a large result cannot finish. */
 export function valueStoreTrouble(queue: QueueSeen): Cause | undefined {
   const { name, namespace } = queue.metadata;
   const ready = conditionOf(queue, 'Ready');
@@ -41,7 +43,7 @@ export function valueStoreTrouble(queue: QueueSeen): Cause | undefined {
   };
 }
 
-/** Tasks wait in a former place of the queue. */
+/** Returns the cause if tasks wait in a former location of the queue. */
 export function leftBehind({ metadata, status }: QueueSeen): Cause | undefined {
   const place = status?.movedFrom?.find(({ waiting = 0 }) => waiting > 0);
   if (place === undefined) return undefined;

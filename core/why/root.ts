@@ -1,3 +1,5 @@
+// Gives each diagnosed problem a root cause key, so that `kubectl arpeggio doctor` and the dashboard report one finding
+// for all objects that are affected by the same thing, such as a broken connection or an invalid template.
 import type { CauseName, Trouble, Why } from './why.ts';
 
 const chosen: ReadonlySet<CauseName | undefined> = new Set([
@@ -7,7 +9,10 @@ const chosen: ReadonlySet<CauseName | undefined> = new Set([
   'MaxRunning',
 ]);
 
-/** A trouble of which the sentence names the cause and nothing else, so it is the same for all who suffer from it. */
+/**
+ * By default the root cause key is the sentence. It must then name the cause and nothing else, so that it is equal for
+ * all affected objects.
+ */
 export function troubleOf(why: Why, root: string = why.sentence): Trouble {
   return { why, root, ...(chosen.has(why.cause) ? { level: 'Chosen' } : {}) };
 }
@@ -15,7 +20,7 @@ export function troubleOf(why: Why, root: string = why.sentence): Trouble {
 export const connectionRoot = (name: string): string => `connection ${name}`;
 export const templateRoot = (name: string): string => `template ${name}`;
 
-/** The connection or the template that the message of a condition blames, if it blames one. */
+/** Returns the key of the connection or template that the message of a condition blames, if it blames one. */
 export function rootIn(message: string): string | undefined {
   const connection = /^connection (\S+):/.exec(message)?.[1];
   if (connection !== undefined) return connectionRoot(connection);

@@ -1,3 +1,5 @@
+// Finds the problems of a live run that need a person, for `kubectl arpeggio doctor` and the dashboard. Either its
+// state says so, as with a missing template, or its tasks wait in a queue that is blocked.
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -15,11 +17,14 @@ export function runSeenOf(workflow: Workflow, around: Surroundings): RunSeen {
   return { metadata, state: status.state ?? 'Pending', why, isHeldUp: isHeldUp(status), heldIn: queuesHolding(status) };
 }
 
-/** The TaskQueues in which tasks wait, if status says that the run is held up, and not by a silent worker. */
+/**
+ * Returns the TaskQueues in which the run's tasks wait, if its status says that it is blocked, and not by an
+ * unresponsive worker.
+ */
 export function queuesHolding(status: WorkflowStatus): readonly string[] | undefined {
   if (!isHeldUp(status) || status.silentWorker !== undefined) return undefined;
   const { steps = [], handlers = [], pausedQueue, unservedQueue } = status;
-  // A map counts as running from its first moment, and has no worker of its own.
+  // A map counts as running as soon as it begins, and has no worker of its own.
   const waiting = [...steps, ...handlers].filter(
     (row) => row.state === 'Queued' || row.state === 'Held' || (row.state === 'Running' && row.worker === undefined),
   );
@@ -40,25 +45,25 @@ const waitingStates: ReadonlySet<string> = new Set<WorkflowReason>([
   'UnknownPlanVersion',
 ]);
 
-/** What a live run waits for that does not come by itself. */
+/** Returns what a live run waits for that will not resolve itself. */
 export function runTroubles(run: RunSeen, around: Surroundings): readonly Trouble[] {
   if (waitingStates.has(run.state)) return [ownTrouble(run)];
   return run.isHeldUp === true ? heldTroubles(run, around) : [];
 }
 
-/** The place in the spec is left out of the root, since it differs from run to run. */
+/** The path in the spec is removed from the root cause key, because it differs from run to run. */
 function ownTrouble({ state, why }: RunSeen): Trouble {
   return troubleOf(why, rootIn(why.sentence) ?? `${state} ${why.sentence.replace(/^spec\S*: /, '')}`);
 }
 
-/** The status of a run may be older than its queues and pools, so those decide. */
+/** The status of a run may be older than that of its queues and pools, so those decide. */
 function heldTroubles(run: RunSeen, around: Surroundings): readonly Trouble[] {
   const queues = queuesByName(around.queues ?? [], run.heldIn ?? []);
   const blockers = queues.flatMap((queue) =>
     blockersIn(queue, around).map((cause) => troubleOf(cause, rootOf(cause, queue))),
   );
   if (blockers.length > 0) return blockers;
-  // Without the pools, only the end of a pause can be seen.
+  // Without the pools, the only recovery that can be detected is the end of a pause.
   const isOver = queues.length > 0 && (around.pools !== undefined || /TaskQueue \S+ is paused$/.test(run.why.sentence));
   return isOver ? [] : [ownTrouble(run)];
 }

@@ -1,10 +1,12 @@
+// Writes the reason why the tasks of a run wait into its status, as a suffix of the Succeeded condition's message and
+// as fields such as `pausedQueue`. Also parses that suffix again, for readers that cannot see the queues and pools.
 import { cutText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { partsOf } from './together.ts';
 import type { Cause, Why } from './why.ts';
 
-/** The cause for which a task of a run waits, with the TaskQueue of that task. */
+/** Why a task of a run waits, with the TaskQueue of that task. */
 export interface QueueCause extends Cause {
   readonly queue: string;
 }
@@ -14,39 +16,39 @@ const beforeCommand = '. Try: ';
 
 const mostCauses = 5;
 
-/** The end of the message of the condition Succeeded. The command is that of the first cause. */
+/** Builds the suffix of the message of the condition Succeeded. The command is that of the first cause. */
 export function causeText(cause: Cause): string {
   const all = partsOf(cause).map(({ sentence }) => cutText(sentence, 1_000));
   const shown = [...all.slice(0, mostCauses), ...(all.length > mostCauses ? [`${all.length - mostCauses} more`] : [])];
   return `${lead}${shown.join('; also: ')}${cause.command === undefined ? '' : beforeCommand + cause.command}`;
 }
 
-/** A message without the command of `causeText`, which lacks the reader's context. */
+/** Removes the command that `causeText` appended, because that lacks the reader's context. */
 export function withoutCommand(message: string): string {
   const end = message.lastIndexOf(beforeCommand);
   return end < 0 || !message.includes(lead) ? message : message.slice(0, end);
 }
 
-/** The causes in a message, without the counts and the names of pods that change while a cause lasts. */
+/** Returns the causes in a message, without the counts and pod names that change while a cause persists. */
 export function gistOfCause(message = ''): string {
   const words = causeInMessage(message)?.sentence.split(' ') ?? [];
   return words.filter((word) => !/\d/.test(word)).join(' ');
 }
 
-/** The causes in a message that only a change of a spec ends. */
+/** Returns the causes in a message that end only when somebody changes a spec. */
 export function chosenStopsIn(message = ''): readonly string[] {
   const causes = causeInMessage(message)?.sentence.split('; also: ') ?? [];
   return causes.filter((cause) => /is paused$|spec\.replicas is 0$|^no WorkerPool serves/.test(cause));
 }
 
-/** The sentence in `causeText`, for a reader who cannot see the queues and pools. */
+/** Extracts the sentence that `causeText` appended. */
 export function causeInMessage(message: string): Why | undefined {
   const at = message.indexOf(lead);
   if (at < 0) return undefined;
   return { sentence: withoutCommand(message).slice(at + lead.length) };
 }
 
-/** The fields of status that name the objects behind these causes. */
+/** Returns the status fields that name the objects behind these causes. */
 export function causeFields(
   causes: readonly QueueCause[],
 ): Pick<WorkflowStatus, 'pausedQueue' | 'unservedQueue' | 'stuckPool'> {
@@ -57,7 +59,7 @@ export function causeFields(
   });
 }
 
-/** Whether the operator has found that tasks of a run wait for something that does not come by itself. */
+/** Whether the operator has found that tasks of a run wait for something that will not resolve itself. */
 export function isHeldUp({ silentWorker, pausedQueue, stuckPool, unservedQueue }: WorkflowStatus): boolean {
   return (silentWorker ?? pausedQueue ?? stuckPool ?? unservedQueue) !== undefined;
 }

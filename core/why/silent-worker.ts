@@ -1,3 +1,5 @@
+// Part of `kubectl arpeggio why`: explains that a task is with a worker that has stopped responding, and suggests
+// deleting its pod or checking its node.
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Cause } from './why.ts';
 
@@ -10,7 +12,10 @@ export function silenceText({ path, pod, node, since, againAt }: SilentWorker): 
   return `${who}, and its node does not answer: if neither does until ${againAt}, the task goes back to its queue then`;
 }
 
-/** A worker that hangs does not stop when it is asked to, so its pod would stay for the whole `drainTimeout`. */
+/**
+ * The command sets a short grace period, because a hung worker does not stop when asked to, and its pod would stay for
+ * the whole `drainTimeout`.
+ */
 export function silenceCause(silent: SilentWorker, namespace: string): Cause {
   const command =
     silent.againAt === undefined

@@ -1,3 +1,6 @@
+// Adds to the status of a worker-driven run why no worker takes its tasks, such as a paused queue or a missing pool.
+// The operator writes this for other runs, but a worker-driven run stores no status, so the data API derives it from
+// the TaskQueues.
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { causeIn } from './cause.ts';
 import { causeFields, causeText, type QueueCause } from './shown-cause.ts';
@@ -5,10 +8,7 @@ import { together } from './together.ts';
 import { queueNamed } from './why-routing.ts';
 import { conditionOf, type Cause, type QueueSeen } from './why.ts';
 
-/**
- * Adds what the operator writes into the status of a run whose tasks no worker takes. A small run stores no status, so its
- * reader takes that from the TaskQueues of the namespace.
- */
+/** `queues` are all TaskQueues of the run's namespace. */
 export function withHoldOfQueues(status: WorkflowStatus, queues: readonly QueueSeen[]): WorkflowStatus {
   const rows = [...(status.steps ?? []), ...(status.handlers ?? [])];
   const causes = rows.flatMap(({ state, queue: name }): QueueCause[] => {

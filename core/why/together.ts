@@ -1,6 +1,11 @@
+// Combines several explanations of `kubectl arpeggio why` into one, with a main cause and a list of others, and drops
+// duplicates.
 import type { Trouble, Why } from './why.ts';
 
-/** One answer out of several: the first, with the rest as its `others`. What one of them says already is left out. */
+/**
+ * Returns the first explanation, with the rest as its `others`. One whose sentence is contained in an earlier one is
+ * dropped.
+ */
 export function together<First extends Why>(whys: readonly [First, ...(Why | undefined)[]]): First;
 export function together<First extends Why>(whys: readonly First[]): First | undefined;
 export function together(whys: readonly (Why | undefined)[]): Why | undefined {
@@ -20,7 +25,7 @@ export function partsOf(why: Why): readonly Why[] {
   return [why, ...(why.others ?? [])];
 }
 
-/** The troubles that are more than a warning, as one answer. */
+/** Combines the troubles that are more serious than a warning. */
 export function worstOf(troubles: readonly Trouble[]): Why | undefined {
   return together(troubles.flatMap(({ why, level }) => (level === 'Warning' ? [] : [why])));
 }
@@ -29,7 +34,7 @@ export function warningsOf(troubles: readonly Trouble[]): readonly Why[] {
   return troubles.flatMap(({ why, level }) => (level === 'Warning' ? [why] : []));
 }
 
-/** All of an answer for a place that has one line, such as a table. */
+/** Joins all parts of an explanation into one line, as a table needs it. */
 export function wholeSentence(why: Why): string {
   return partsOf(why)
     .map(({ sentence }) => sentence)

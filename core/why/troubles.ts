@@ -1,3 +1,5 @@
+// Diagnoses all objects of a namespace, and groups their problems by root cause into findings. `kubectl arpeggio
+// doctor`, the dashboard and the alerts all use this diagnosis.
 import type { ResourceKind } from '#core/resources/api-group.ts';
 import { runTroubles } from './run-troubles.ts';
 import { poolTroubles } from './why-pool.ts';
@@ -17,7 +19,7 @@ export interface Subject {
   readonly name: string;
 }
 
-/** One cause: the object at which it is best mended, and the others that suffer from it. */
+/** One root cause: the object at which it is best fixed, and the other objects that it affects. */
 export interface Finding extends Trouble, Subject {
   readonly sufferers: readonly Subject[];
 }
@@ -34,7 +36,7 @@ function judge<T extends { readonly metadata: Identity }>(
       .flatMap((object) => troublesOf(object, seen).map((trouble) => ({ ...trouble, name: object.metadata.name })));
 }
 
-/** Those for which others wait stand first. */
+/** The kinds on which others depend come first. */
 const judges: Readonly<Record<ResourceKind, Judge>> = {
   WorkerPool: judge(({ pools }) => pools, poolTroubles),
   TaskQueue: judge(({ queues }) => queues, queueTroubles),
@@ -43,19 +45,19 @@ const judges: Readonly<Record<ResourceKind, Judge>> = {
   Workflow: judge(({ runs }) => runs, runTroubles),
 };
 
-/** The one judgement of a namespace, for `doctor`, the dashboard and the alerts. It has one finding for each cause. */
+/** Returns one finding for each root cause in a namespace. */
 export function findTroubles(seen: NamespaceSeen): readonly Finding[] {
   const all = Object.entries(judges).flatMap(([kind, of]) =>
     of(seen).map((trouble) => ({ ...trouble, kind: kind as ResourceKind })),
   );
   return [...Map.groupBy(all, ({ root }) => root).values()].flatMap((same): Finding[] => {
-    // A TaskQueue knows more of its connection than a pool does, and most of all if Redis is full.
+    // A TaskQueue knows more about its connection than a pool does, especially if Redis is full.
     const ofQueue = (cause: CauseName) => same.find(({ kind, why }) => kind === 'TaskQueue' && why.cause === cause);
     const first = ofQueue('RedisFull') ?? ofQueue('ConnectionNotReady') ?? same[0];
     if (first === undefined) return [];
     const subjects = new Map(same.map(({ kind, name }) => [`${kind}/${name}`, { kind, name }]));
     subjects.delete(`${first.kind}/${first.name}`);
-    // To stop a pool is no trouble while nothing waits for it.
+    // A deliberately stopped pool is no problem while nothing waits for it.
     if (first.kind === 'WorkerPool' && first.level === 'Chosen' && subjects.size === 0) return [];
     return [{ ...first, sufferers: [...subjects.values()] }];
   });

@@ -1,15 +1,17 @@
+// Part of `kubectl arpeggio why`: determines for each due step of a run whether it is running or waiting in its queue,
+// and why it waits, by comparing the run's status with the counts of the queue.
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { blockersIn, causeIn, faultsBehind, unknown } from './cause.ts';
 import { queueNamed } from './why-routing.ts';
 import { holdsUp, waitingIn, type Cause, type QueueSeen, type Surroundings } from './why.ts';
 
-/** A step or a handler. */
+/** A step or a handler in the status of a run. */
 export type Row = Pick<
   StepStatus,
   'path' | 'name' | 'task' | 'state' | 'queue' | 'worker' | 'progress' | 'taskId' | 'heldBack' | 'waitsFor'
 >;
 
-/** What a step that is due does at present. A map can both run and wait. */
+/** What a due step is doing now. A map can be running and waiting at the same time. */
 export interface Whereabouts {
   readonly row: Row;
   readonly runs: boolean;
@@ -18,7 +20,7 @@ export interface Whereabouts {
 }
 
 /**
- * Follows each step that is due to its queue. Status is written seldom, and the queue is counted every few seconds, so
+ * Checks each due step against its queue. A run's status is written rarely and a queue is counted every few seconds, so
  * the queue decides where the two differ. A step that neither runs nor waits has left its queue.
  */
 export function whereaboutsOf(status: WorkflowStatus, around: Surroundings): readonly Whereabouts[] {
@@ -30,21 +32,21 @@ export function whereaboutsOf(status: WorkflowStatus, around: Surroundings): rea
   });
 }
 
-/** All that keeps the waiting steps of a run from a worker, in every queue in which one waits. */
+/** Returns everything that keeps the waiting steps of a run from a worker, in all their queues. */
 export function blockersOfRun(status: WorkflowStatus, around: Surroundings): readonly Cause[] {
   const waits = whereaboutsOf(status, around).filter(({ cause }) => cause !== undefined && cause.cause !== 'SameCall');
   return [...new Set(waits.map(({ row }) => row.queue))].flatMap((name) => {
     const queue = queueNamed(name, around);
     if (queue === undefined) return [];
     const blockers = [...blockersIn(queue, around), ...faultsBehind(queue, around)];
-    // The state of the run names its connection.
+    // The state of the run already names its connection.
     return status.state === 'ConnectionNotReady'
       ? blockers.filter(({ cause }) => cause !== 'ConnectionNotReady')
       : blockers;
   });
 }
 
-/** A map has no task id of its own, and counts as running from its first moment. */
+/** A map has no task id of its own, and counts as running as soon as it begins. */
 function isMap({ taskId, progress, worker }: Row): boolean {
   return taskId === undefined && progress !== undefined && worker === undefined;
 }
@@ -76,17 +78,17 @@ function ofMap(row: Row, { running = 0, held = 0 }: WorkflowStatus, around: Surr
   return { row, runs, cause: hasWaitingMembers(queue, running, held) ? cause : undefined };
 }
 
-/** Whether some of the sent tasks of a run have left the queue. The tasks in flight may all be those of others. */
+/** Whether some of the run's sent tasks have left the queue. The tasks in flight may all belong to others. */
 function isAtWorkers(queue: QueueSeen, sent: number): boolean {
   return inFlightOf(queue) > 0 && sent > (queue.status?.waiting ?? 0);
 }
 
-/** Between two short tasks none is in flight. */
+/** Whether a map is making progress. Between two short tasks, none is in flight. */
 function movesOn({ progress = '' }: Row, cause: Cause): boolean {
   return !progress.startsWith('0/') && !holdsUp(cause);
 }
 
-/** `sent` and `held` count the tasks of the run. The waiting tasks of the queue may all be those of others. */
+/** `sent` and `held` count the tasks of the run. The waiting tasks of the queue may all belong to others. */
 function hasWaitingMembers(queue: QueueSeen, sent: number, held: number): boolean {
   return waitingIn(queue) === 0 ? sent === 0 && held > 0 : held > 0 || sent > inFlightOf(queue);
 }

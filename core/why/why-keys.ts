@@ -1,3 +1,5 @@
+// Part of `kubectl arpeggio why`: describes the busiest keys of a keyed queue, and warns when its rules do not work as
+// intended. That covers missing or unreadable keys, a reached `maxParked`, and possible deadlocks between tasks.
 import { keyText, numberText } from '../queue-contents/waiting/waiting-words.ts';
 import type { BacklogFields } from '../resources/queue-contents/backlog.ts';
 import type { BusyKey, KeyCycle } from '../resources/queue-contents/parked.ts';
@@ -5,15 +7,20 @@ import { editCommand, jsonPatchCommand } from './commands.ts';
 import { unreadableWayOut } from './key-waits.ts';
 import { conditionOf, tasksWait, type QueueSeen, type Why } from './why.ts';
 
-/** Messages without the key are reported from this number and this share on. Fewer are likely meant to have none. */
+/**
+ * Messages without the key are reported from this number and this fraction on. Fewer are probably meant to have none.
+ */
 const [MIN_MISSING_KEYS, MIN_MISSING_SHARE] = [20, 0.05];
 
-/** `3 keys`, or `more than 50,000 keys` */
+/** Formats the number of keys: `3 keys`, or `more than 50,000 keys`. */
 export function keysText({ keys = 0, hasMoreKeys }: BacklogFields): string {
   return `${hasMoreKeys === true ? 'more than ' : ''}${numberText(keys)} key${keys === 1 ? '' : 's'}`;
 }
 
-/** `of 3 keys, the busiest is key "acme" with 5,000 waiting and 2 running`. Undefined if no task has a key. */
+/**
+ * Returns a text such as `of 3 keys, the busiest is key "acme" with 5,000 waiting and 2 running`, or undefined if no
+ * task has a key.
+ */
 export function busiestText(backlog: BacklogFields): string | undefined {
   const first = backlog.busiestKeys?.find(({ line }) => line === 'Key');
   if (first === undefined) return undefined;
@@ -21,7 +28,10 @@ export function busiestText(backlog: BacklogFields): string | undefined {
   return `of ${keysText(backlog)}, the busiest ${first.key === undefined ? 'has' : `is ${keyText(first)} with`} ${counts}`;
 }
 
-/** What keeps the rules by key of a queue from doing what their author expects, beyond what its status says. */
+/**
+ * Returns what keeps the key rules of a queue from doing what their author expects, beyond what its status already
+ * says.
+ */
 export function keyNotes(queue: QueueSeen, backlog: BacklogFields): readonly Why[] {
   const { metadata } = queue;
   const { busiestKeys = [], keys, beyondMaxParked } = backlog;
@@ -37,11 +47,14 @@ export function keyNotes(queue: QueueSeen, backlog: BacklogFields): readonly Why
     const sentence = `${name} cannot read the key of ${numberText(tasksIn('Unreadable'))} of its tasks; ${unreadableWayOut}`;
     notes.push({ sentence, command });
   }
-  // Beside tasks with keys, those without are most likely meant to have none.
+  // If other tasks have keys, those without one are most likely meant to have none.
   return keys === 0 && tasksIn('NoKey') > 0 ? [...notes, ...wrongPath(queue)] : notes;
 }
 
-/** Whether the running task really waits is not visible from outside: one that only sent the other will end normally. */
+/**
+ * Describes a possible deadlock. It cannot be seen from outside whether the running task really waits: one that only
+ * sent the other will end normally.
+ */
 export function whyCycle({ rule, running, waiting }: KeyCycle, queue: QueueSeen['metadata']): Why {
   const block =
     rule === 'PerKey'
@@ -53,7 +66,7 @@ export function whyCycle({ rule, running, waiting }: KeyCycle, queue: QueueSeen[
 
 function wrongPath(queue: QueueSeen): readonly Why[] {
   const { metadata, spec } = queue;
-  // With many such tasks, the status says it already.
+  // With many such tasks, the status already says so.
   if (isKeyNotFound(queue) || missingKeyWarning(queue) !== undefined) return [];
   const sentence = `no task in TaskQueue ${metadata.name} has a key at ${spec.perKey?.key ?? ''}, so no limit of perKey holds; check the path, and whether callers pass that argument by name or by position`;
   return [{ sentence, command: editCommand('taskqueues', metadata) }];
@@ -82,7 +95,10 @@ function effectsOfMissingKey({ perKey, unique = [] }: QueueSeen['spec']): readon
   ];
 }
 
-/** Adds the first header of `status.separatedByHeader` to `ignoreHeaders`. It fails if the entry has moved meanwhile. */
+/**
+ * Builds the command that adds the first header of `status.separatedByHeader` to `ignoreHeaders`. The command fails if
+ * the entry has moved in the meantime.
+ */
 export function ignoreHeaderCommand({ metadata, spec: { unique = [] }, status }: QueueSeen): string | undefined {
   const [separated] = status?.separatedByHeader ?? [];
   const index = unique.findIndex(({ task }) => task === separated?.task);

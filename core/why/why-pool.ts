@@ -1,3 +1,5 @@
+// Implements `kubectl arpeggio why` for a WorkerPool: explains why it has the pods that it has, or none, and lists its
+// problems.
 import { beatTroubles, missedRuns } from './beat-trouble.ts';
 import { causeIn } from './cause.ts';
 import { describeCommand, doctorCommand } from './commands.ts';
@@ -10,7 +12,7 @@ import { together, warningsOf, worstOf } from './together.ts';
 import { behind, conditionOf, counted, tasksWait, waitingIn } from './why.ts';
 import type { Cause, PoolSeen, Surroundings, Trouble, Why } from './why.ts';
 
-/** Why a WorkerPool has the pods that it has, or why it has none. The worst cause comes first. */
+/** The most serious cause comes first. */
 export function whyPool(pool: PoolSeen, around: Surroundings = {}): Why {
   const troubles = poolTroubles(pool, around);
   const { metadata, status } = pool;
@@ -26,7 +28,9 @@ export function whyPool(pool: PoolSeen, around: Surroundings = {}): Why {
   return together([why, ...warningsOf(troubles)]);
 }
 
-/** All that is wrong with the pool itself. It is too small only if that is why tasks of one of its queues wait. */
+/**
+ * Returns the problems of the pool itself. It counts as too small only if that is why tasks of one of its queues wait.
+ */
 export function poolTroubles(pool: PoolSeen, around: Surroundings = {}): readonly Trouble[] {
   const stops = [...chosenStops(pool), ...faultCauses(pool, around), ...tooOldWorkers(pool)];
   const own = stops.map(({ root, ...cause }) => troubleOf(cause, root));
@@ -44,7 +48,7 @@ function tooSmall(pool: PoolSeen, around: Surroundings): readonly Trouble[] {
 
 const ofQueues: ReadonlySet<string> = new Set(['QueuePaused', 'RateLimit', 'MaxInFlight', 'KeyLimit', 'EqualCall']);
 
-/** A pause or a limit of a queue asks for no pods, so the pool itself knows of no work. */
+/** A paused or throttled queue creates no demand, so the pool itself sees no work. */
 function heldByQueue(pool: PoolSeen, around: Surroundings): Why | undefined {
   const held = waitsOf(pool, around).find(({ cause }) => ofQueues.has(cause.cause));
   if (held === undefined) return undefined;
@@ -53,7 +57,7 @@ function heldByQueue(pool: PoolSeen, around: Surroundings): Why | undefined {
   return behind(`${pods}; ${held.waiting === 0 ? 'nothing is taken' : tasksWait(held.waiting)}`, held.cause);
 }
 
-/** The pool's queues that have waiting tasks or are paused, with their causes. */
+/** Returns the pool's queues that have waiting tasks or are paused, with their causes. */
 function waitsOf(pool: PoolSeen, around: Surroundings): readonly { readonly waiting: number; readonly cause: Cause }[] {
   const { queues = [], pools = [pool] } = around;
   return queuesByName(queues, pool.spec.queues).flatMap((queue) => {

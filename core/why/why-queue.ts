@@ -1,3 +1,5 @@
+// Implements `kubectl arpeggio why` for a TaskQueue: explains why its tasks wait, or says that none does, and lists the
+// problems of the queue and its connection.
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import { withBacklogWait } from './backlog-wait.ts';
 import { canvasBound } from './canvas-bound.ts';
@@ -12,7 +14,7 @@ import type { Cause, CauseName, QueueSeen, Surroundings, Trouble, Why } from './
 
 const troubleByThemselves: ReadonlySet<CauseName> = new Set(['ConnectionNotReady', 'QueuePaused', 'PoolBroken']);
 
-/** Why the tasks of a TaskQueue wait, or that none does. */
+/** The most serious cause comes first. */
 export function whyQueue(queue: QueueSeen, around: Surroundings = {}): Why {
   const troubles = queueTroubles(queue, around);
   const faults = (waitingIn(queue) ?? 0) > 0 ? faultsBehind(queue, around) : [];
@@ -31,7 +33,7 @@ function untroubled(queue: QueueSeen, around: Surroundings): Why {
   return waiting === 0 ? restOf(queue) : withBacklogWait(behind(tasksWait(waiting), causeIn(queue, around)), queue);
 }
 
-/** All that needs a person. A pool that somebody has stopped counts only while tasks wait for it. */
+/** Returns all problems that need a person. A deliberately stopped pool counts only while tasks wait for it. */
 export function queueTroubles(queue: QueueSeen, around: Surroundings = {}): readonly Trouble[] {
   const waiting = waitingIn(queue) ?? 0;
   const blockers = blockersIn(queue, around).filter(({ cause }) => waiting > 0 || troubleByThemselves.has(cause));
@@ -46,13 +48,13 @@ export function queueTroubles(queue: QueueSeen, around: Surroundings = {}): read
   return [...named, ...shownTrouble(queue, named), ...lowMemory(queue), ...lostMessages(queue), ...missingKeys(queue)];
 }
 
-/** What a cause in this queue has in common with those in others. */
+/** Returns the root cause key, which a cause in this queue shares with the same cause in other queues. */
 export function rootOf({ cause, sentence, root }: Cause, { spec }: QueueSeen): string {
   if (cause === 'ConnectionNotReady') return connectionRoot(spec.connection);
   return cause === 'ValueStoreUnavailable' ? `values of ${connectionRoot(spec.connection)}` : (root ?? sentence);
 }
 
-/** Whoever wrote a maxRunning wants canvases to wait, and still has to hear that they do. */
+/** Reaching `maxRunning` is only a warning: its author wants canvases to wait, but should still learn that they do. */
 function heldCanvases(queue: QueueSeen): readonly Trouble[] {
   const bound = canvasBound(queue);
   if (bound === undefined) return [];
@@ -70,7 +72,9 @@ const warnings: ReadonlySet<string | undefined> = new Set<TaskQueueReason>([
 const badThoughReady: ReadonlySet<string> = new Set<TaskQueueReason>(['KeysEvicted', 'WorkerPoolStuck']);
 const ofRedis: ReadonlySet<string | undefined> = new Set<TaskQueueReason>(['RedisMayEvict', 'KeysEvicted']);
 
-/** What the condition Ready says besides. The pools tell more than it does, if they can be seen. */
+/**
+ * Returns what the condition Ready reports beyond the known troubles. The pools give more detail if they can be read.
+ */
 function shownTrouble(queue: QueueSeen, named: readonly Trouble[]): readonly Trouble[] {
   const { metadata } = queue;
   const { status, reason = '', message = '' } = conditionOf(queue, 'Ready') ?? {};

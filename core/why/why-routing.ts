@@ -1,8 +1,10 @@
+// Part of `kubectl arpeggio why`: suggests the command that fixes a routing error, when no TaskQueue accepts a task or
+// several claim it equally.
 import { matchesGlob } from '#core/routing/glob.ts';
 import { appendCommand, createQueueCommand, patchCommand } from './commands.ts';
 import type { QueueSeen, Surroundings } from './why.ts';
 
-/** The command for a task that no TaskQueue takes, by the message of `resolveQueue`. */
+/** Returns the command for a task that no TaskQueue accepts. Parses the message of `resolveQueue`. */
 export function noQueueCommand(message: string, namespace: string): string {
   const [, name = '', task] = /TaskQueue (\S+) takes only the tasks .*, and (.+) is none of them/.exec(message) ?? [];
   if (task !== undefined) return appendCommand('taskqueues', { name, namespace }, 'tasks', task);
@@ -11,8 +13,8 @@ export function noQueueCommand(message: string, namespace: string): string {
 }
 
 /**
- * The command for a task that several TaskQueues claim. The first of them gets the task's full name, which wins over
- * globs. If another one has the full name already, it loses it.
+ * Returns the command for a task that several TaskQueues claim. It adds the task's full name, which wins over globs, to
+ * the routes of the first queue. If the second queue already has the full name, it removes the name there instead.
  */
 export function routeConflictCommand(message: string, namespace: string, around: Surroundings): string {
   const [, names = '', task = ''] = /TaskQueues (.+) claim task (.+) equally/.exec(message) ?? [];

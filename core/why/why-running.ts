@@ -1,3 +1,5 @@
+// Implements `kubectl arpeggio why` for a running Workflow: says which step is running, or what the run waits for (a
+// worker, a timer, a limit or another run), and mentions tasks that have already failed.
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { pluginCommand } from './commands.ts';
@@ -12,17 +14,17 @@ import { behind, counted, holdsUp, type Cause, type Surroundings, type Why } fro
 export interface RunningWorkflow {
   readonly workflow: Workflow;
   readonly status: WorkflowStatus;
-  /** Of the condition Succeeded. It names what the operator has noticed. */
+  /** The message of the condition Succeeded, which names what the operator has detected. */
   readonly message: string;
 }
 
-/** What a run under way does or waits for. What needs a person comes first. */
+/** Anything that needs a person is reported first. */
 export function whyRunning(run: RunningWorkflow, around: Surroundings): Why {
   const why = noticed(run, around) ?? sameCall(run) ?? timer(run) ?? work(run, around) ?? { sentence: run.message };
   return withFailures(run, withPodsAhead(why, run.workflow.metadata.name, around));
 }
 
-/** Names what has failed already, though the rest goes on. */
+/** Mentions the tasks that have already failed, although the run continues. */
 function withFailures({ workflow: { metadata }, status }: RunningWorkflow, why: Why): Why {
   const [first] = status.failures ?? [];
   if (first === undefined) return why;
@@ -34,17 +36,22 @@ function withFailures({ workflow: { metadata }, status }: RunningWorkflow, why: 
   return { ...why, sentence, ...(isNeeded ? { command: pluginCommand('logs', metadata, '--failed') } : {}) };
 }
 
-/** A silent worker, which only the operator sees. Without the queues and pools, also the cause that status names. */
+/**
+ * Reports an unresponsive worker, which only the operator can detect. If the queues or pools could not be read, also
+ * reports the cause that the status names.
+ */
 function noticed(run: RunningWorkflow, around: Surroundings): Why | undefined {
   const { workflow, status, message } = run;
   if (status.silentWorker !== undefined) return silenceCause(status.silentWorker, workflow.metadata.namespace);
   const isBlind = around.queues === undefined || around.pools === undefined;
-  // The queue alone may tell the cause, and then with its command.
+  // The queue alone may reveal the cause, and is preferred because it also gives a command.
   const shown = isBlind && isHeldUp(status) && !holdsUp(work(run, around)) ? causeInMessage(message) : undefined;
   return shown && behind('its tasks wait', shown);
 }
 
-/** A cached task that waits for another Workflow, while nothing of its own run is under way. */
+/**
+ * Reports a cached task that waits for the same call in another Workflow, while nothing else of the run is in progress.
+ */
 function sameCall({ workflow: { metadata }, status: { steps = [], running = 0 } }: RunningWorkflow): Why | undefined {
   const row = running === 0 ? steps.find(({ waitsFor }) => waitsFor !== undefined) : undefined;
   if (row?.waitsFor === undefined) return undefined;
@@ -76,7 +83,10 @@ function work(run: RunningWorkflow, around: Surroundings): Why | undefined {
 
 type Wait = Whereabouts & { readonly cause: Cause };
 
-/** The wait that needs a person. Else that of a task which was sent, since the run's own limit holds only the others. */
+/**
+ * Picks the wait to report: one that needs a person, or else that of a task which was sent, because the run's own limit
+ * blocks only unsent tasks.
+ */
 function worstWait(run: RunningWorkflow, all: readonly Whereabouts[]): Wait | undefined {
   const waits = all.filter((each): each is Wait => each.cause !== undefined);
   const known = waits.filter(({ cause }) => cause.cause !== 'Unknown');
@@ -103,13 +113,16 @@ function ownLimit({ workflow: { spec }, status }: RunningWorkflow, all: readonly
 
 function waitText(lead: string, { row, runs, cause }: Wait, { queues }: Surroundings): Why {
   const who = runs ? 'more tasks wait' : `${doing(row)} waits`;
-  // Without the queues nothing was looked into, as in lists.
+  // Without the queues, as in lists, no cause was looked for.
   if (queues === undefined && cause.cause === 'Unknown')
     return { sentence: `${lead}${who}${row.queue === undefined ? '' : ` in TaskQueue ${row.queue}`}` };
   return behind(lead + who, cause);
 }
 
-/** Workers outside of pools do not report that a task has begun, and those of pools only after a second. */
+/**
+ * Explains a task that has left its queue but is not known to be running. Workers outside pools do not report that a
+ * task has begun, and those of pools do so only after a second.
+ */
 function taken(row: Row | undefined): Why | undefined {
   if (row === undefined) return undefined;
   const sent = `${doing(row)} was sent, and nothing waits in TaskQueue ${row.queue ?? ''}`;

@@ -1,3 +1,5 @@
+// Implements `kubectl arpeggio why` for a CronWorkflow: explains why it starts no runs, is stuck behind one, keeps
+// failing or skips times, or else says when its next run begins.
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { skipReasons, type SkipReason } from '#core/resources/schedules/schedule-reasons.ts';
@@ -23,7 +25,7 @@ export interface ScheduleSeen {
   readonly status?: CronWorkflowStatus;
 }
 
-/** Why a CronWorkflow starts no run or no good one, or else when its next one is. */
+/** The most serious cause comes first. */
 export function whySchedule(schedule: ScheduleSeen, around: Surroundings = {}): Why {
   const { metadata, spec } = schedule;
   const trouble = worstOf(scheduleTroubles(schedule, around));
@@ -32,7 +34,10 @@ export function whySchedule(schedule: ScheduleSeen, around: Surroundings = {}): 
   return together([{ sentence: `CronWorkflow ${metadata.name} is suspended`, command }, trouble]);
 }
 
-/** Runs that may overlap skip no time, however many of them wait. The oldest stands for all. */
+/**
+ * Reports a blocked run. If runs may overlap, no time is skipped however many of them wait, so the oldest one is
+ * reported for all.
+ */
 function heldRun({ status }: ScheduleSeen, around: Surroundings): readonly Why[] {
   const name = status?.active?.[0]?.workflow ?? '';
   const [run] = runsByName(around.runs ?? [], [name]);
@@ -40,7 +45,10 @@ function heldRun({ status }: ScheduleSeen, around: Surroundings): readonly Why[]
   return [{ ...run.why, sentence: `its run ${name} is held up: ${run.why.sentence}` }];
 }
 
-/** All that needs a person. Whoever suspends a schedule has seen how its runs ended. */
+/**
+ * Returns all problems that need a person. Failures of a suspended schedule are omitted, because whoever suspended it
+ * has seen them.
+ */
 export function scheduleTroubles(schedule: ScheduleSeen, around: Surroundings = {}): readonly Trouble[] {
   const own = cannotStart(schedule);
   if (schedule.spec.suspend === true) return own;
@@ -52,7 +60,10 @@ export function scheduleTroubles(schedule: ScheduleSeen, around: Surroundings = 
   ];
 }
 
-/** One failure may be bad luck, and is shown as that of its run. */
+/**
+ * The number of consecutive failures from which the schedule is reported. A single failure may be bad luck, and is
+ * shown only on its run.
+ */
 const failingFrom = 2;
 
 /** Undefined unless the latest runs have all ended without success. */
@@ -90,7 +101,7 @@ function startCommand(metadata: Identity, reason: string, message: string): stri
     : describeCommand('cronworkflows', metadata);
 }
 
-/** If the run is held up, the schedule suffers from the same causes, and their commands help. */
+/** If the run is blocked, the schedule is affected by the same causes, and their commands help. */
 function stuck(schedule: ScheduleSeen, around: Surroundings): readonly Trouble[] {
   const { metadata, status } = schedule;
   const ready = conditionOf(schedule, 'Ready');
@@ -113,7 +124,7 @@ function behindRun(run: RunSeen, around: Surroundings, own: Trouble): Trouble {
   return troubleOf({ ...why, cause: 'ScheduleStuck', sentence, command }, held?.root ?? own.root);
 }
 
-/** The root of the failed runs of a schedule, once they count as its trouble. */
+/** The root cause key for the failed runs of a schedule, once they count as a problem of the schedule. */
 export const failingRoot = (schedule: string): string => `failing schedule ${schedule}`;
 
 function failing({ metadata, status = {} }: ScheduleSeen, { runs }: Surroundings): readonly Trouble[] {
@@ -127,7 +138,7 @@ function failing({ metadata, status = {} }: ScheduleSeen, { runs }: Surroundings
   return [troubleOf({ cause: 'RunsFail', sentence, command }, failingRoot(metadata.name))];
 }
 
-/** Nobody asked for these skips. They count until a later time gets its run. */
+/** Reports skips that nobody asked for. They are reported until a later time gets its run. */
 function missed({ metadata, status: { skips = [], lastRun } = {} }: ScheduleSeen): readonly Trouble[] {
   const [skip] = skips;
   if ((skip?.reason !== 'Missed' && skip?.reason !== 'TooLate') || skip.lastTime < (lastRun?.time ?? '')) return [];

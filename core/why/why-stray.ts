@@ -1,9 +1,11 @@
+// Implements `kubectl arpeggio why` for a stray queue: one in which tasks wait although it has no TaskQueue, often
+// because a sender misspelled its name.
 import { numberText } from '../queue-contents/waiting/waiting-words.ts';
 import type { Stray } from '../resources/queue-contents/stray.ts';
 import { shellWord } from './commands.ts';
 import type { Why } from './why.ts';
 
-/** Tasks wait in a queue that has no TaskQueue. That is no trouble: workers outside Arpeggio may serve it. */
+/** A stray queue does not count as a problem, because workers outside Arpeggio may serve it. */
 export function whyStray(queue: string, { connection, waiting, nearest }: Stray, namespace: string): Why {
   const tasks = waiting === 1 ? '1 task waits' : `${numberText(waiting)} tasks wait`;
   const meant = nearest === undefined ? '' : ` (did the sender mean ${nearest}?)`;

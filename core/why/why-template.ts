@@ -1,3 +1,5 @@
+// Implements `kubectl arpeggio why` for a WorkflowTemplate: says whether Workflows can be created from it, or why it is
+// invalid.
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { doctorCommand, editCommand } from './commands.ts';
 import { templateRoot, troubleOf } from './root.ts';
@@ -8,7 +10,7 @@ export interface TemplateSeen extends Pick<WorkflowTemplate, 'status'> {
   readonly metadata: Identity;
 }
 
-/** Whether Workflows can be made from a WorkflowTemplate. */
+/** The explanation comes from the template's Ready condition. */
 export function whyTemplate(template: TemplateSeen): Why {
   const { metadata } = template;
   if (conditionOf(template, 'Ready') === undefined)

@@ -1,3 +1,5 @@
+// Implements `kubectl arpeggio why` for a task that no longer waits in a queue: says what happened to it, from its
+// latest recorded attempt or its stored result.
 import type { TaskAttemptFields, TaskAttemptState } from '../resources/queue-contents/task-attempt.ts';
 import type { TaskResultFields } from '../resources/queue-contents/task-result.ts';
 import { adviceFor } from './attempt-advice.ts';
@@ -20,7 +22,7 @@ const happened: Readonly<Record<TaskAttemptState, string>> = {
   Unknown: 'ended in an unknown way',
 };
 
-/** What became of the latest attempt of a task. */
+/** Describes the latest attempt of a task. */
 export function whyAttempt(attempt: TaskAttemptFields, namespace: string): Why {
   const { task, taskId, state, pod, endTime, error, mergedInto } = attempt;
   const where = `${pod === undefined ? '' : ` in pod ${pod}`}${endTime === undefined ? '' : ` at ${endTime}`}`;
@@ -35,11 +37,13 @@ export function whyAttempt(attempt: TaskAttemptFields, namespace: string): Why {
   };
 }
 
-/** For a task that has a result although no pool began it, like the body of a chord whose member failed. */
+/** Describes a task that has a result although no pool started it, such as the body of a chord whose member failed. */
 export function whyResult(id: string, { state, error }: TaskResultFields): Why {
   return { sentence: `the stored result of task ${id} is ${state}${error === undefined ? '' : `: ${error}`}` };
 }
 
-/** Queues without a TaskQueue are searched only in Redis, and not always all of them. */
+/**
+ * The explanation for a task that was not found. Stray queues are searched only in Redis, and not always all of them.
+ */
 export const whereElse =
   'it waits in no TaskQueue and has no result: it may be in a queue that has no TaskQueue and could not be searched, a worker may have fetched it, it runs outside the pools, or it ended too long ago';

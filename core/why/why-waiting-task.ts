@@ -1,3 +1,5 @@
+// Implements `kubectl arpeggio why` for a task that waits in a queue: gives its position, and explains why the queue is
+// not faster or why the task's key blocks it.
 import { placeText } from '../queue-contents/waiting/waiting-words.ts';
 import type { QueuedTaskFields } from '../resources/queue-contents/queued-task.ts';
 import { holdOf, wayOutFor } from './key-waits.ts';
@@ -7,7 +9,7 @@ import { whyQueue } from './why-queue.ts';
 import { whyStray } from './why-stray.ts';
 import { holdsUp, type Surroundings, type Why } from './why.ts';
 
-/** Where a task waits, and why its queue is not faster. */
+/** Also handles a task in a stray queue. */
 export function whyWaitingTask(task: QueuedTaskFields, around: Surroundings, namespace: string): Why {
   const place = `${task.task} ${task.taskId} ${placeText(task)}`;
   if (task.stray !== undefined) {
@@ -25,7 +27,7 @@ function withQueue(
   why: Why | undefined,
 ): Why {
   if (why !== undefined && holdsUp(why)) return { ...why, sentence: `${place}; ${why.sentence}` };
-  // No further pod helps a task that its key holds.
+  // More pods do not help a task that is blocked by its key.
   const hold = parked && holdOf(parked, { namespace, name: queue });
   if (hold !== undefined) return { ...hold, sentence: place };
   const waitsForNoWorker = scheduled === true || parked?.reason === 'Suspended';

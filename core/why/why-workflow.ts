@@ -1,3 +1,5 @@
+// Implements `kubectl arpeggio why` for a Workflow or a CanvasRun: explains what it waits for or how it ended, and
+// suggests a command, with one explanation for each reason of its Succeeded condition.
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import { canvasQueueAnnotation } from '#core/resources/canvas-queue-annotation.ts';
 import type { StepFailure, WorkflowStatus } from '#core/resources/workflow-status.ts';
@@ -14,8 +16,8 @@ import { behind, conditionOf, counted, type Surroundings, type Why } from './why
 import { mayRunAgain } from './next-round.ts';
 
 /**
- * What a Workflow waits for, or how it ended. Its own status already gives a useful answer. With the queues and pools of
- * its namespace, the answer names the cause there.
+ * The run's own status already gives a useful explanation. With the queues and pools of its namespace, the explanation
+ * also names the cause there.
  */
 export function whyWorkflow(workflow: Workflow, around: Surroundings = {}): Why {
   const { status } = workflow;
@@ -31,7 +33,10 @@ export function whyWorkflow(workflow: Workflow, around: Surroundings = {}): Why 
   return together([why, ...(needsWorkers ? blockersOfRun(status, around) : [])]);
 }
 
-/** A live run may wait for a canvas that its queue holds back, and it is part of the reason why others do. */
+/**
+ * Mentions a canvas limit of the run's queue. A live run may be waiting for a canvas that the queue holds back, and is
+ * itself part of the reason why others wait.
+ */
 function withBound(why: Why, { workflow, status, around }: Seen): Why {
   const queue = queueNamed(workflow.metadata.annotations?.[canvasQueueAnnotation], around);
   const bound = queue === undefined || status.finishedAt !== undefined ? undefined : canvasBound(queue);
@@ -40,10 +45,10 @@ function withBound(why: Why, { workflow, status, around }: Seen): Why {
     : { ...why, sentence: `${why.sentence}; ${bound.sentence}` };
 }
 
-/** Only an event can say that the round waits, because status still shows the earlier end. */
+/** The status still shows the earlier outcome, so only an Event can say that the new round is waiting. */
 const roundAsked = 'spec.retryFailed was raised: it runs again as soon as the operator has room for it';
 
-/** Whether the run has ended, and another round was asked for that has not begun. */
+/** Whether the run has ended, and another round has been requested but has not begun. */
 export function asksForRound({ spec, status = {} }: Workflow): boolean {
   const { retryFailed = 0, cancel = false } = spec as { readonly retryFailed?: number; readonly cancel?: boolean };
   return mayRunAgain({ spec, status }) && retryFailed > (status.retried ?? 0) && !cancel;
@@ -52,7 +57,7 @@ export function asksForRound({ spec, status = {} }: Workflow): boolean {
 interface Seen {
   readonly workflow: Workflow;
   readonly status: WorkflowStatus;
-  /** Of the condition Succeeded. */
+  /** The message of the condition Succeeded. */
   readonly message: string;
   readonly around: Surroundings;
 }
@@ -125,7 +130,7 @@ const answers: Readonly<Record<WorkflowReason, (seen: Seen) => Why>> = {
   UnknownPlanVersion: askDoctor,
 };
 
-/** A TaskQueue of that connection knows more of it than the run does. */
+/** A TaskQueue of that connection knows more about it than the run does. */
 function connectionAnswer({ message, around, status, workflow: { metadata } }: Seen): Why {
   const connection = /^connection (\S+):/.exec(message)?.[1] ?? status.home?.connection;
   const queues = around.queues?.filter(({ spec }) => spec.connection === connection) ?? [];
@@ -150,7 +155,7 @@ function describeRun(workflow: Workflow): string {
   return describeCommand(pluralOfRun(workflow), workflow.metadata);
 }
 
-/** No worker was there for these, so no log says anything. */
+/** Failures of tasks that no worker ever started, so that there are no logs. */
 const neverBegan: ReadonlySet<string> = new Set(['WaitLimitExceeded', 'Expired', 'HandlerTimeout']);
 
 function failureCommand(failure: StepFailure | undefined, workflow: Workflow): string {

@@ -1,27 +1,35 @@
+// The types and helpers shared by all diagnoses in this folder, which explain why a run, queue, pool or schedule waits
+// or has failed. `kubectl arpeggio why`, `doctor` and the dashboard show each explanation as one sentence and a command
+// that helps.
 import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { ObjectMetadata } from '#core/resources/object-metadata.ts';
 import type { TaskQueueSpec, TaskQueueStatus } from '#core/resources/task-queue.ts';
 import type { WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 
-/** The one answer to "why does it not go on?", or to "why did it end so?". */
+/** An explanation of why something makes no progress, or why it ended as it did. */
 export interface Why {
-  /** What it waits for, what it does, or how it ended. Contains text of users: make it plain before you print it. */
+  /**
+   * What it waits for, what it is doing, or how it ended. Contains user-supplied text, so remove control characters
+   * before printing it.
+   */
   readonly sentence: string;
-  /** A command that helps, complete with its namespace. Absent where nothing has to be done. */
+  /** A command that helps, complete with its namespace. Absent if nothing needs to be done. */
   readonly command?: string;
-  /** The cause of a wait or of a trouble, for programs. */
+  /** The machine-readable cause of a wait or a problem. */
   readonly cause?: CauseName;
-  /** What else is in the way, each with its own command. Absent where nothing is. */
+  /** Further blockers, each with its own command. Absent if there are none. */
   readonly others?: readonly Why[];
 }
 
-/** Something that is wrong with an object. */
+/** A problem of an object. */
 export interface Trouble {
   readonly why: Why;
-  /** It is the same for all objects of a namespace that suffer from one cause. */
+  /** The root cause key, which is equal for all objects of a namespace that one cause affects. */
   readonly root: string;
-  /** Chosen: somebody asked for it, as with a pause. Warning: all works for now. Absent: it is broken. */
+  /**
+   * `Chosen`: somebody asked for it, as with a pause. `Warning`: everything works for now. Absent: something is broken.
+   */
   readonly level?: 'Chosen' | 'Warning';
 }
 
@@ -70,12 +78,12 @@ export type CauseName =
   | 'BeatTaskFails'
   | 'Unknown';
 
-/** Why tasks do not begin. */
+/** Why tasks do not start. */
 export interface Cause extends Why {
   readonly cause: CauseName;
   /** The WorkerPool that is the cause, if one is. */
   readonly pool?: string;
-  /** The connection that is behind the fault of that pool, if one is. */
+  /** The root cause key of the connection behind that pool's fault, if there is one. */
   readonly root?: string;
 }
 
@@ -85,7 +93,7 @@ export function holdsUp(why: Why | undefined): boolean {
 
 export type Identity = Pick<ObjectMetadata, 'name' | 'namespace' | 'annotations' | 'deletionTimestamp'>;
 
-/** The part of a TaskQueue that decides a cause. */
+/** The fields of a TaskQueue that the diagnoses read. */
 export interface QueueSeen {
   readonly metadata: Identity;
   readonly spec: Pick<
@@ -104,7 +112,7 @@ export interface QueueSeen {
   readonly status?: TaskQueueStatus;
 }
 
-/** The part of a WorkerPool that decides a cause. */
+/** The fields of a WorkerPool that the diagnoses read. */
 export interface PoolSeen {
   readonly metadata: Identity;
   readonly spec: Pick<WorkerPoolSpec, 'queues' | 'paused' | 'replicas' | 'autoscaling'>;
@@ -114,20 +122,20 @@ export interface PoolSeen {
   >;
 }
 
-/** Why a pool cannot run all the pods that it asks for. */
+/** Why a pool cannot run all the pods that it requests. */
 export interface PoolFault extends Pick<Condition, 'reason' | 'message'> {
-  /** Pods that are ready in spite of it. */
+  /** The number of pods that are ready despite the fault. */
   readonly running: number;
 }
 
-/** The part of a run that concerns other objects. */
+/** What the diagnoses of other objects need to know about a run. */
 export interface RunSeen {
   readonly metadata: Identity;
   readonly state: string;
   readonly why: Why;
-  /** The TaskQueues in which its tasks wait, if its status says that they are held up there. */
+  /** The TaskQueues in which its tasks wait, if its status says that they are blocked there. */
   readonly heldIn?: readonly string[] | undefined;
-  /** Whether its status says that it waits for a person, although it runs. */
+  /** Whether its status says that it waits for a person, although it is running. */
   readonly isHeldUp?: boolean | undefined;
 }
 
@@ -136,13 +144,13 @@ export interface Surroundings {
   readonly queues?: readonly QueueSeen[] | undefined;
   readonly pools?: readonly PoolSeen[] | undefined;
   readonly runs?: readonly RunSeen[] | undefined;
-  /** Without it, no expected time is named, because it may have passed. */
+  /** Without it, no expected time is mentioned, because that time may have passed. */
   readonly nowMs?: number | undefined;
   /** The names of worker pods that Kubernetes has asked to stop. */
   readonly stoppingPods?: readonly string[] | undefined;
-  /** A task of a run that its key or an equal task holds, whatever the other tasks of its queue wait for. */
+  /** A task of a run that is blocked by its key or by an equal task, whatever the other tasks of its queue wait for. */
   readonly heldTask?: { readonly taskId: string; readonly cause: Cause } | undefined;
-  /** What the operator knows before any status shows it. Without this, the conditions tell the same. */
+  /** What the operator knows before any status shows it. Without this, the same facts are read from the conditions. */
   readonly firstHand?: {
     /** No worker has taken a task from the queue for some time. */
     readonly isStalled: boolean;
@@ -150,7 +158,7 @@ export interface Surroundings {
   };
 }
 
-/** The beginning of status before the operator has written one. */
+/** An object that may have conditions. It has none until the operator has written its status. */
 interface Judged {
   readonly status?: { readonly conditions?: readonly Condition[] | undefined } | undefined;
 }
@@ -159,22 +167,25 @@ export function conditionOf({ status }: Judged, type: string): Condition | undef
   return status?.conditions?.find((condition) => condition.type === type);
 }
 
-/** `1 pod`, `2 pods` */
+/** Formats a count with its noun: `1 pod`, `2 pods`. */
 export function counted(count: number, thing: string): string {
   return `${count} ${thing}${count === 1 ? '' : 's'}`;
 }
 
-/** The tasks in the broker and those that the operator holds back. Undefined while they are not counted. */
+/**
+ * Returns the number of tasks in the broker plus those that the operator holds back. Undefined while they are not
+ * counted.
+ */
 export function waitingIn({ status: { waiting, held = 0 } = {} }: QueueSeen): number | undefined {
   return waiting === undefined && held === 0 ? undefined : (waiting ?? 0) + held;
 }
 
-/** `1 task waits`, `2 tasks wait` */
+/** Formats `1 task waits` or `2 tasks wait`. */
 export function tasksWait(count: number): string {
   return `${counted(count, 'task')} ${count === 1 ? 'waits' : 'wait'}`;
 }
 
-/** A fact with its cause behind it. */
+/** Builds the explanation `<fact>: <cause>`. */
 export function behind(fact: string, { sentence, command, cause, others }: Why): Why {
   return { sentence: `${fact}: ${sentence}`, ...defined({ command, cause, others }) };
 }

@@ -1,3 +1,5 @@
+// The root component of the dashboard. It loads the session and shows the sign-in page if needed. Once signed in, it
+// subscribes to the cluster's changes and renders the page for the current route.
 import { useEffect, type ReactNode } from 'react';
 import type { Session } from '../messages.ts';
 import type { PageName, Place, PlaceOf } from './address/routes.ts';
@@ -36,10 +38,9 @@ import { Shell } from './shell/shell.tsx';
 import { TemplatePage } from './templates/template-page.tsx';
 import { TemplatesPage } from './templates/templates-page.tsx';
 
-/** So often the page learns of new namespaces and rights, and that its token has ended. */
+/** How often the session is reloaded, to pick up new namespaces and permissions, and to detect an expired token. */
 const SESSION_MS = 60_000;
 
-/** The whole page: signing in first, then what the address names. */
 export function App() {
   const bearer = useCell(token);
   const session = useRemote(`session ${bearer}`, (signal) => readJson<Session>('api/session', signal), {
@@ -83,7 +84,7 @@ function NothingToSee() {
   );
 }
 
-/** What each address shows. */
+/** The component for each route. */
 const pages: { readonly [Name in PageName]: (props: { readonly place: PlaceOf<Name> }) => ReactNode } = {
   overview: OverviewPage,
   workflows: WorkflowsPage,

@@ -1,3 +1,5 @@
+// The browser entry point of the dashboard. It takes the token and namespace from the URL, applies the colour theme,
+// and mounts the React app.
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { placeOf } from './address/routes.ts';

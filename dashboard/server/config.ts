@@ -1,3 +1,4 @@
+// Reads the configuration of the dashboard's server from environment variables.
 import {
   type Environment,
   type LogLevel,
@@ -7,21 +8,20 @@ import {
   parsePort,
 } from '#io/process/environment.ts';
 
-/** The settings of the dashboard from its environment. */
 export interface DashboardConfig {
   readonly podName: string;
-  /** Empty: all namespaces. */
+  /** Empty means all namespaces. */
   readonly watchNamespaces: readonly string[];
   readonly port: number;
-  /** The address at which it listens. Undefined for all. */
+  /** The address to listen on. Undefined for all interfaces. */
   readonly host: string | undefined;
   readonly healthPort: number;
   readonly logLevel: LogLevel;
-  /** Shown to those who are signed in. */
+  /** Shown to signed-in users. */
   readonly version: string;
 }
 
-/** Reads the whole configuration. Throws `ConfigError` for the first invalid variable. */
+/** Throws `ConfigError` for the first invalid variable. */
 export function parseDashboardConfig(env: Environment): DashboardConfig {
   return {
     podName: parseName(env, 'ARPEGGIO_POD_NAME', undefined),

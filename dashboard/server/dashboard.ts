@@ -1,3 +1,5 @@
+// Assembles and starts the dashboard's server: the HTTP listener, authentication and authorization, the watches on the
+// cluster, the proxy to the Kubernetes API, and the health endpoints.
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Log } from '#core/base/log.ts';
@@ -18,7 +20,7 @@ import { StreamPlaces } from './serving/stream-places.ts';
 export interface DashboardOptions {
   readonly kubeConfig: CredentialSource;
   readonly config: DashboardConfig;
-  /** The folder of the built page. */
+  /** The folder with the page's built static files. */
   readonly pageFolder: string;
   readonly log: Log;
 }
@@ -30,12 +32,12 @@ export interface RunningDashboard {
 }
 
 /**
- * Proxies and load balancers keep idle connections for up to ten minutes. If the server closed one first, a change that is
- * sent on it at that moment would fail.
+ * Proxies and load balancers keep idle connections for up to ten minutes. If the server closed one first, a write that
+ * was sent on it at that moment would fail.
  */
 const idleMs = 620_000;
 
-/** Starts the dashboard's server. It is ready when it has read the objects of the cluster. */
+/** Starts the server. It reports ready once it has listed the cluster's objects. */
 export async function startDashboard(options: DashboardOptions): Promise<RunningDashboard> {
   const { kubeConfig, config, pageFolder, log } = options;
   const { watchNamespaces, version } = config;
@@ -68,7 +70,7 @@ export async function startDashboard(options: DashboardOptions): Promise<Running
     stop: async () => {
       stopping.abort(new Error('the dashboard is stopping'));
       server.close();
-      // Streams never end by themselves. Their pages connect to the next copy.
+      // Streams never end by themselves, so close them. Their clients reconnect to another replica.
       server.closeAllConnections();
       await running;
       await Promise.all([client.close(), forwarder.close(), health.close()]);

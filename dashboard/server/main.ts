@@ -1,3 +1,5 @@
+// The entry point of the dashboard's server. It reads the configuration and the cluster credentials, starts the server,
+// and stops it on a signal.
 import { fileURLToPath } from 'node:url';
 import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
@@ -13,7 +15,7 @@ const log = openLog(config);
 logFailures(log);
 
 const kubeConfig = configOrExit(programCredentials);
-// The image has the built page beside the program.
+// In the image, the page's built files are next to this program.
 const pageFolder = fileURLToPath(new URL('./page', import.meta.url));
 const dashboard = await startDashboard({ kubeConfig, config, pageFolder, log });
 log.info({ version: config.version, port: dashboard.port, healthPort: dashboard.healthPort }, 'started');

@@ -1,3 +1,6 @@
+// Writes a worker's attempt events (a task has started or ended) to Redis. Batches go to a size-limited list, which the
+// operator aggregates. The latest event of each Workflow task is also stored under its own key and published, because
+// the engine acts on it.
 import type { Redis } from 'ioredis';
 import { keptMs, noteLimits, type AttemptNote } from '#core/attempts/attempt-note.ts';
 import type { NoteBatch } from '#core/attempts/note-batch.ts';
@@ -6,21 +9,23 @@ import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { reserveLua } from '../brokers/lua-scripts.ts';
 import { redisScript } from '../redis/redis-script.ts';
 
-/** What a worker writes at once. */
+/** The attempt events that a worker writes in one script call. */
 export interface NoteWrite {
-  /** For the record of all attempts. */
+  /** The batch to append to the attempt event list. */
   readonly batch: NoteBatch | undefined;
-  /** For the operator: the latest note about tasks of Workflows, by the id under which it looks for it. */
+  /** The latest event of each Workflow task, by the id under which the operator looks it up. */
   readonly latest: ReadonlyMap<string, AttemptNote>;
 }
 
-/** Below the prefix of the results: a list of batches (`NoteBatch`), the newest first, and the sum of their lengths. */
+/**
+ * Keys under the result prefix: the list of event batches (`NoteBatch`), newest first, and their total size in bytes.
+ */
 export const recordKey = 'arp:record';
 export const recordBytesKey = 'arp:record:bytes';
 
 /**
- * ARGV: the batch or nothing, then for each further key a note, when its attempt began, and how long to keep it. Those
- * keys are named and announced like results, so the operator hears of them on its one subscription.
+ * ARGV: the batch or '', then for each further key an event, the start time of its attempt, and its TTL. Those keys are
+ * named and published like results, so the operator receives them on its existing subscription.
  */
 export const writeNotesScript = `${reserveLua}
 local record, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
@@ -48,7 +53,7 @@ redis.call('EXPIRE', bytesKey, 86400)
 
 const writeNotes = redisScript(writeNotesScript);
 
-/** The record of attempts, in the Redis of the results. */
+/** Writes attempt events to the results Redis. */
 export class AttemptRecord {
   readonly #client: Redis;
   readonly #prefix: string;

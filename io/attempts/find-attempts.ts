@@ -1,3 +1,5 @@
+// Searches the stored history of ended task attempts in Redis: by time and predicate, by task id, or for a traceback.
+// Attempts are stored in size-limited ring buffers, so old ones may be missing.
 import { groupOf, isFailure } from '#core/attempts/fold/failure-groups.ts';
 import { attemptName, latestOf, unpackAttempts, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import { entrySpanMs } from '#core/attempts/fold/time-steps.ts';
@@ -9,17 +11,19 @@ export type AttemptRing = 'succeeded' | 'others';
 export const attemptRings: readonly AttemptRing[] = ['succeeded', 'others'];
 
 export interface AttemptSearch {
-  /** Of the attempts' ends. */
+  /** The time range in which the attempts ended. */
   readonly sinceMs: number;
   readonly untilMs: number;
-  /** So many are enough. */
+  /** The search stops once it has this many matches. */
   readonly most: number;
-  /** Texts of which a packed entry must hold one. Others are not unpacked. */
+  /** A prefilter: a packed entry is only unpacked if it contains one of these strings. */
   readonly clues?: readonly string[] | undefined;
   readonly isWanted: (attempt: EndedAttempt) => boolean;
 }
 
-/** The wanted attempts of a ring, in no order. The `most` latest are among them, with all that ended at the same time. */
+/**
+ * Returns matching attempts from a ring buffer, unordered. They include the `most` latest, and all ties in end time.
+ */
 export async function searchRing(
   kept: KeptAttempts,
   ring: AttemptRing,
@@ -37,7 +41,7 @@ export async function searchRing(
   return found;
 }
 
-/** The same among the latest attempts of task names and their examples of failures, which outlast the rings. */
+/** Searches the samples stored per task name (latest attempts and example failures), which outlive the ring buffers. */
 export async function searchNames(
   kept: KeptAttempts,
   tasks: readonly string[] | undefined,
@@ -52,7 +56,10 @@ export async function searchNames(
   return wantedOf(texts.flatMap(unpackAttempts), search);
 }
 
-/** The latest ended attempt of each of these tasks, as far as it is kept. `sinceMs` spares the search older ones. */
+/**
+ * Returns the latest ended attempt of each task id, if it is still stored. `sinceMs` lets the search skip older
+ * entries.
+ */
 export async function latestAttempts(
   kept: KeptAttempts,
   ids: readonly string[],
@@ -60,7 +67,7 @@ export async function latestAttempts(
 ): Promise<ReadonlyMap<string, EndedAttempt>> {
   const wanted = new Set(ids);
   const search = { sinceMs, untilMs, most: Infinity, isWanted: ({ id }: EndedAttempt) => wanted.has(id) };
-  // The ids of one run have the same start.
+  // The ids of one run share a prefix.
   const clues = [...new Set(ids.map((id) => JSON.stringify(id).slice(0, 9)))];
   const found = await Promise.all(attemptRings.map((ring) => searchRing(kept, ring, { ...search, clues })));
   return new Map(
@@ -70,7 +77,7 @@ export async function latestAttempts(
   );
 }
 
-/** The traceback of an attempt, or else that of the latest task with the same kind of error. */
+/** Returns the traceback of an attempt, or else that of the latest task with the same kind of error. */
 export async function findTraceback(
   kept: KeptAttempts,
   attempt: EndedAttempt,

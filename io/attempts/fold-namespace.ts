@@ -1,3 +1,6 @@
+// Aggregates the attempt events of one namespace into running attempts per worker, per-task profiles, failure groups,
+// counts over time and costs. It only reads Redis and returns the commands to run; `fold-turn.ts` commits them
+// atomically.
 import { isFailure, recentGroups, withFailures } from '#core/attempts/fold/failure-groups.ts';
 import { followWorker, type ClusterFacts, type FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
 import { keptLimits, stepStart, type RingName } from '#core/attempts/fold/kept-limits.ts';
@@ -16,9 +19,9 @@ import { ringWrite, type Write } from './record-turns.ts';
 export interface FoldedNamespace {
   readonly kept: KeptAttempts;
   readonly cluster: ClusterFacts;
-  /** Set if the workers that wrote nothing are to be looked at. */
+  /** Decides what has become of a worker that wrote no events. Set only when such workers are to be checked. */
   readonly judge?: ((worker: FollowedWorker) => SilenceVerdict | undefined) | undefined;
-  /** Default: no costs are counted. */
+  /** Without it, costs are not accounted. */
   readonly cost?: CostSurroundings | undefined;
 }
 
@@ -33,14 +36,14 @@ interface Folding {
   readonly maxAgeMs: number;
   readonly writes: Write[];
   readonly ended: EndedAttempt[];
-  /** Ends of attempts that were counted when they were given up. They are only listed. */
+  /** Late end events of attempts that were already counted as lost. They are listed, but not counted again. */
   readonly late: EndedAttempt[];
   readonly tracebacks: Map<string, string>;
-  /** By the name of the pod. */
+  /** By pod name. */
   readonly works: Map<string, PodWork>;
 }
 
-/** Reads what the batches of one namespace change, and returns the writes for that. It writes nothing itself. */
+/** Returns the Redis commands that apply the event batches of one namespace. It writes nothing itself. */
 export async function foldNamespace(
   namespace: FoldedNamespace,
   batches: readonly NoteBatch[],
@@ -62,7 +65,7 @@ async function addEnded(folding: Folding): Promise<ByName> {
   const { kept, nowMs, writes, ended, late } = folding;
   if (ended.length + late.length === 0) return new Map();
   const seenAtMs = await kept.names();
-  // It comes first, so that the writes of this turn replace its own.
+  // Pruning comes first, so that the later writes of this pass override it.
   if (Math.max(...seenAtMs.values()) < stepStart(nowMs, dropOldEveryMs)) await dropOld(folding);
   const { byName, dropped } = nameAttempts(ended, seenAtMs, nowMs);
   for (const name of dropped) {
@@ -106,7 +109,7 @@ async function keepWorkers(
   verdicts: ReadonlyMap<string, SilenceVerdict>,
   known: ReadonlyMap<string, FollowedWorker>,
 ): Promise<void> {
-  // A worker that is not known may have been forgotten when its attempts were given up.
+  // An unknown worker may have been removed when its attempts were declared lost.
   const doubted = [...verdicts.keys()].filter((pod) => !known.has(pod) || known.get(pod)?.hasGivenUp === true);
   const reading = doubted.map(async (pod) => [pod, await folding.kept.givenUpIn(pod)] as const);
   const givenUp = new Map(await Promise.all(reading));
@@ -116,7 +119,7 @@ async function keepWorkers(
   }
 }
 
-/** `before`: the attempts of the pod that were given up in earlier turns. */
+/** `before`: the attempts of the pod that earlier passes declared lost. */
 function keepWorker(folding: Folding, pod: string, { worker, ended }: SilenceVerdict, before: readonly string[]): void {
   const { kept, writes } = folding;
   const { first, late, givenUp } = sortEnds(ended, before);
@@ -129,7 +132,10 @@ function keepWorker(folding: Folding, pod: string, { worker, ended }: SilenceVer
   writes.push(next === undefined ? ['HDEL', key, pod] : ['HSET', key, pod, JSON.stringify(next)]);
 }
 
-/** Errors and tracebacks may quote users' data. They must not stay because other tasks succeed and keep the keys alive. */
+/**
+ * Errors and tracebacks may quote user data, so they must expire even while other tasks succeed and renew the keys'
+ * TTL.
+ */
 async function dropOld(folding: Folding): Promise<void> {
   const { kept, nowMs, writes } = folding;
   for (const name of rings) addToRing(folding, name, undefined);
@@ -182,7 +188,7 @@ function addToRings(folding: Folding): void {
   const add = (name: RingName, entries: readonly RingEntry[]): void => {
     for (const entry of entries) addToRing(folding, name, entry);
   };
-  // A flood of merged calls must not push failures out of their ring.
+  // A flood of deduplicated calls must not push failures out of their ring buffer.
   const isUsual = ({ state }: EndedAttempt): boolean => state === 'Succeeded' || state === 'Merged';
   const others = ended.filter((each) => !isUsual(each));
   add('succeeded', ringEntriesOf(ended.filter(isUsual)));

@@ -1,3 +1,5 @@
+// One pass of the operator's aggregator: takes the oldest batches from the attempt event list in Redis, aggregates them
+// by namespace, and commits all writes atomically. It also records gaps, the periods for which events were lost.
 import { withGaps, type RecordGap } from '#core/attempts/fold/record-gaps.ts';
 import type { EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import { decodeBatch, type NoteBatch } from '#core/attempts/note-batch.ts';
@@ -6,14 +8,14 @@ import { foldNamespace, type FoldedNamespace } from './fold-namespace.ts';
 import type { RecordTurns, Turn, Write } from './record-turns.ts';
 
 export interface TurnSurroundings {
-  /** Undefined if it is not known, or is one that may not use this record. */
+  /** Returns undefined if the batch's namespace is unknown, or may not use this event list. */
   readonly namespaceOf: (batch: NoteBatch) => string | undefined;
   readonly open: (namespace: string) => Promise<FoldedNamespace>;
-  /** The namespaces whose silent workers are to be judged, if this turn empties the record. */
+  /** The namespaces in which to check workers that wrote no events. Applies only if this pass empties the list. */
   readonly swept?: readonly string[];
-  /** By namespace: the pods whose idle time is to be booked, if this turn empties the record. */
+  /** The pods whose idle time is to be charged, by namespace. Applies only if this pass empties the list. */
   readonly idle?: ReadonlyMap<string, CostSurroundings['idle']>;
-  /** Gaps that the record itself does not show. */
+  /** Gaps that the caller has detected, and that the list itself does not show. */
   readonly noticed?: readonly RecordGap[];
   readonly nowMs: number;
   /** Shortens the lifetime of attempts, their counts, and the costs of runs. */
@@ -22,14 +24,14 @@ export interface TurnSurroundings {
 
 export interface FoldedTurn {
   readonly hasMore: boolean;
-  /** What this turn has counted, by namespace and task name. Empty if another reader has finished it. */
+  /** The attempts that this pass counted, by namespace and task name. Empty if another reader committed them first. */
   readonly ended: ReadonlyMap<string, ReadonlyMap<string, readonly EndedAttempt[]>>;
-  /** What it has booked, by namespace. Empty in the same case. */
+  /** The costs that this pass charged, by namespace. Also empty if another reader was first. */
   readonly costs: ReadonlyMap<string, FoldedCost>;
   readonly gaps: readonly RecordGap[];
 }
 
-/** Folds the oldest batches of a record into what is kept of each namespace, all or nothing. */
+/** Aggregates the oldest event batches into the statistics of their namespaces, all or nothing. */
 export async function foldTurn(turns: RecordTurns, surroundings: TurnSurroundings): Promise<FoldedTurn> {
   const { namespaceOf, nowMs, maxAgeMs } = surroundings;
   const turn = await turns.take();

@@ -1,3 +1,6 @@
+// Reads the aggregated attempt statistics of one namespace from Redis, and names their keys: running attempts per
+// worker, per-task profiles, failure groups, counts over time, and ring buffers of recent attempts. Only `foldTurn`
+// writes them.
 import type { Redis } from 'ioredis';
 import type { FailureGroup } from '#core/attempts/fold/failure-groups.ts';
 import type { FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
@@ -14,24 +17,27 @@ export interface KeptPlace {
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`. */
   readonly prefix: string;
-  /** A later namespace with the same name sees nothing of this one. Who may not read namespaces gives the name. */
+  /**
+   * Keeps a later namespace of the same name from seeing this one's data. A caller that may not read namespaces passes
+   * the name.
+   */
   readonly namespaceUid: string;
 }
 
-/** The hashes, each with the JSON in its fields: by pod, and twice by task name. */
+/** The Redis hashes, and the type of their JSON values. `workers` is keyed by pod, the others by task name. */
 interface Hashes {
   readonly workers: FollowedWorker;
   readonly profiles: TaskProfile;
   readonly failures: readonly FailureGroup[];
 }
 
-/** A value that lacks this field is damaged, and counts as absent. */
+/** A value that lacks this field is corrupt, and is treated as absent. */
 const neededField = { workers: 'running', profiles: 'releases', failures: 'length' } as const;
 
-/** So many entries of a ring, or fields of a hash, are fetched with one command. */
+/** How many ring buffer entries, and how many hash fields, one command fetches. */
 const [entriesAtOnce, fieldsAtOnce] = [100, 50];
 
-/** Reads what the operator has made of the attempts of one namespace. Only `foldTurn` writes it. Throws `BrokerUnavailable`. */
+/** The aggregated attempts of one namespace. Its methods throw `BrokerUnavailable`. */
 export class KeptAttempts {
   readonly costs: KeptCosts;
   readonly #client: Redis;
@@ -43,12 +49,15 @@ export class KeptAttempts {
     this.#start = `${prefix}arp:tasks:${namespaceUid}:`;
   }
 
-  /** `names` is a sorted set of task names by when each was last seen. `sizes` belongs to the rings. */
+  /**
+   * `names` is a sorted set of task names, scored by when each was last seen. `sizes` has the sizes of the ring
+   * buffers.
+   */
   keyOf(part: keyof Hashes | RingName | 'names' | 'sizes' | TimeStep): string {
     return this.#start + (typeof part === 'string' ? part : `${part.stepMs / 1_000}s:${part.startMs / 1_000}`);
   }
 
-  /** A set: the names of the attempts in this pod that were given up. It outlasts the worker's field in `workers`. */
+  /** The key of the set of this pod's attempts that were declared lost. It outlives the worker's field in `workers`. */
   givenUpKeyOf(pod: string): string {
     return `${this.#start}given-up:${pod}`;
   }
@@ -57,12 +66,12 @@ export class KeptAttempts {
     return answered(this.#client.smembers(this.givenUpKeyOf(pod)));
   }
 
-  /** Default: all fields. */
+  /** Reads the given fields of a hash, or all of them. */
   read<Name extends keyof Hashes>(name: Name, fields?: readonly string[]): Promise<Map<string, Hashes[Name]>> {
     return this.#readHash(this.keyOf(name), neededField[name], fields);
   }
 
-  /** By task name. Default: all names. */
+  /** Reads the counts of one time bucket, for the given task names or for all. */
   tallies(step: TimeStep, names?: readonly string[]): Promise<Map<string, Tally>> {
     return this.#readHash(this.keyOf(step), 'ran', names);
   }
@@ -73,10 +82,11 @@ export class KeptAttempts {
     return new Map(pairs.map(({ text, atMs }) => [text, atMs]));
   }
 
-  /** The entries of a ring between two times, the newest first. */
+  /** Yields the entries of a ring buffer between two times, newest first. */
   async *entries(ring: RingName, fromMs: number, untilMs: number): AsyncGenerator<RingEntry> {
     const [key, least] = [this.keyOf(ring), Math.max(0, fromMs)];
-    // Entries come and go during the reading, so a page begins at a time. `passed` entries of that time were read.
+    // Entries are added and removed while we read, so pages are addressed by time. `passed` entries with that time were
+    // already read.
     for (let [most, passed] = [Math.min(untilMs, Number.MAX_SAFE_INTEGER), 0]; ;) {
       const page = pairsOf(
         await answered(this.#client.zrevrangebyscore(key, most, least, 'WITHSCORES', 'LIMIT', passed, entriesAtOnce)),
@@ -89,7 +99,7 @@ export class KeptAttempts {
     }
   }
 
-  /** The time up to which a ring has dropped entries. Undefined if it has dropped none. */
+  /** The time up to which a ring buffer has dropped entries. Undefined if it has dropped none. */
   async cutAtMs(ring: RingName): Promise<number | undefined> {
     return Number(await answered(this.#client.hget(this.keyOf('sizes'), `${ring}:cut`))) || undefined;
   }

@@ -1,3 +1,5 @@
+// Consumes the Redis list of attempt events in chunks for the operator's aggregator. A chunk is removed in the same
+// script that stores its aggregates, so each batch is counted exactly once, even after a crash or with two readers.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { keptLimits, ringBytes, type RingName } from '#core/attempts/fold/kept-limits.ts';
@@ -9,18 +11,18 @@ import { redisScript, type ScriptArgument } from '../redis/redis-script.ts';
 import { recordBytesKey, recordKey } from './attempt-record.ts';
 
 /**
- * An empty batch that the reader leaves as the oldest element of the record. Workers drop the oldest elements of a full
- * record, so nothing was dropped while it is there.
+ * An empty batch that the reader leaves as the oldest element of the list. Workers drop the oldest elements of a full
+ * list, so nothing was dropped as long as the sentinel is there.
  */
 const seal = '[]';
-/** Folding so many bytes keeps the operator busy for some milliseconds. */
+/** Size of a chunk. Aggregating it keeps the operator busy for a few milliseconds. */
 const turnBytes = 256 * 1024;
-/** What Redis needs for an entry of a sorted set beside its text. */
+/** The memory that Redis needs for a sorted set entry in addition to its text. */
 const entryBytes = 100;
 
 /**
- * Moves the oldest batches to the list `taken`, unless an unfinished turn has left some there.
- * KEYS: the record, its bytes, taken, the reader's hash. ARGV: a new token.
+ * Moves the oldest batches to the list `taken`, unless an unfinished chunk is still there.
+ * KEYS: the event list, its size, `taken`, the reader's hash. ARGV: a new token.
  */
 const take = redisScript(`
 local record, bytesKey, taken, reader = unpack(KEYS)
@@ -42,8 +44,9 @@ return {redis.call('HMGET', reader, 'token', 'sealed', 'left', 'progress'), redi
 `);
 
 /**
- * Ends a turn with all its writes, unless another reader has ended it. KEYS: taken, the reader's hash. ARGV: the token,
- * the progress, then commands, each after the number of its words. `RING` is none of Redis: see `ringWrite`.
+ * Finishes a chunk and runs all its writes, unless another reader has finished it.
+ * KEYS: `taken`, the reader's hash. ARGV: the token, the progress, then the commands, each preceded by its length.
+ * `RING` is a pseudo-command: see `ringWrite`.
  */
 const finish = redisScript(`
 local taken, reader = unpack(KEYS)
@@ -72,12 +75,12 @@ end
 return 1
 `);
 
-/** A command of Redis with its arguments. */
+/** A Redis command with its arguments. */
 export type Write = readonly ScriptArgument[];
 
 /**
- * Adds an entry to a sorted set, if one is given, and drops the oldest entries beyond its size and age. The hash `sizes` has the bytes of
- * each ring, and under `<name>:cut` the time of the last entry that was dropped.
+ * Builds the command that adds an optional entry to a ring buffer (a sorted set), and trims it to its maximum size and
+ * age. The hash `sizes` has the bytes of each ring buffer, and under `<name>:cut` the time of the last dropped entry.
  */
 export function ringWrite(
   { key, sizes, name }: { readonly key: string; readonly sizes: string; readonly name: RingName },
@@ -90,22 +93,22 @@ export function ringWrite(
 
 export interface Turn {
   readonly token: string;
-  /** The oldest first. */
+  /** Oldest first. */
   readonly batches: readonly string[];
-  /** False if batches may have been dropped since the turn before. */
+  /** False if batches may have been dropped since the previous chunk. */
   readonly isWhole: boolean;
   readonly hasMore: boolean;
-  /** True if it was begun earlier. More batches may have come since. */
+  /** True if the chunk was taken earlier and never finished. More batches may have arrived since. */
   readonly isRepeated: boolean;
-  /** Undefined before the first turn. */
+  /** Undefined until the first chunk is finished. */
   readonly progress: RecordProgress | undefined;
 }
 
 type Texts = readonly (string | null)[];
 
 /**
- * Reads the record of attempts in turns, each batch exactly once. A turn that is not finished is given to the next
- * reader again. Of two readers with the same turn only the first can finish it.
+ * Reads the attempt event list chunk by chunk. An unfinished chunk is delivered again to the next reader. If two
+ * readers have the same chunk, only the first can finish it.
  */
 export class RecordTurns {
   readonly #client: Redis;
@@ -120,12 +123,12 @@ export class RecordTurns {
     this.#keys = [record, prefix + recordBytesKey, `${record}:taken`, `${record}:reader`];
   }
 
-  /** Whether batches wait. It costs one command. */
+  /** Whether any batches are waiting. Costs one command. */
   async hasBatches(): Promise<boolean> {
     return ((await this.#client.lindex(this.#keys[0], 0)) ?? seal) !== seal;
   }
 
-  /** Whether any reader has taken a turn here. */
+  /** Whether any reader has taken a chunk from this list. */
   async wasRead(): Promise<boolean> {
     return (await this.#client.exists(this.#keys[3])) === 1;
   }
@@ -138,13 +141,13 @@ export class RecordTurns {
     return { token: token ?? '', batches, ...facts, progress: progressIn(progress) };
   }
 
-  /** Resolves to false if another reader was first. Nothing is written then. */
+  /** Commits the chunk with its writes. Resolves to false, and writes nothing, if another reader was first. */
   async finish({ token }: Turn, progress: RecordProgress, writes: readonly Write[]): Promise<boolean> {
     const words = writes.flatMap((write) => [write.length, ...write]);
     return (await finish.run(this.#client, this.#keys.slice(2), [token, JSON.stringify(progress), ...words])) === 1;
   }
 
-  /** For those who only look. `unreadSinceMs` is when the oldest batch was written that waits for a reader. */
+  /** Reads the progress without consuming anything. `unreadSinceMs` is when the oldest waiting batch was written. */
   async look(): Promise<{ readonly progress: RecordProgress | undefined; readonly unreadSinceMs: number | undefined }> {
     const [record, , , reader] = this.#keys;
     const [progress, oldest] = await answered(

@@ -1,16 +1,18 @@
+// Types for one reading of a broker: queue depths, in-flight messages, worker leases and traffic rules. The operator
+// polls these to scale WorkerPools and to write the status of TaskQueues.
 import type { WorkReport } from '#core/scaling/task-time.ts';
 import type { LinesReading } from './key-lines/key-lines.ts';
 import type { ScheduleReading } from './schedule.ts';
 
-/** The messages of one queue that one worker process has claimed and not finished. */
+/** Counts the messages of one queue that one worker process has claimed and not yet acknowledged. */
 export interface TakenMessages {
   readonly podUid: string;
-  /** The pod's n-th worker process. */
+  /** Which start of the worker process in this pod holds the messages. */
   readonly incarnation: number;
   readonly queue: string;
   /** 0 if a Celery worker holds only messages that wait for their eta. */
   readonly count: number;
-  /** Set for a Celery worker whose container has started again since. Its messages have to go back. */
+  /** Set for a Celery worker whose container has restarted since. Its messages must be requeued. */
   readonly isOver?: true;
 }
 
@@ -20,21 +22,24 @@ export interface WorkerLease {
   readonly slots: number;
   readonly busy: number;
   /**
-   * How many tasks the worker may run at present, if that is less than `slots`: one of its tasks allows only a few
-   * others beside it.
+   * How many tasks the worker may run at present, if that is fewer than `slots` because one of its tasks limits how
+   * many others run concurrently.
    */
   readonly room?: number;
-  /** Whether the worker takes no tasks while its pod rests. Workers of version 0.1.0 cannot do that. */
+  /** Whether the worker stops taking tasks while its pod is cordoned. Workers of version 0.1.0 do not. */
   readonly canRest?: boolean;
-  /** Settings of a Celery application that would lose, double or hide work: by reason, the tasks or values in question. */
+  /**
+   * Settings of a Celery application that would lose, duplicate or hide work. Maps each reason to the affected tasks or
+   * values.
+   */
   readonly concerns?: Readonly<Record<string, readonly string[]>>;
-  /** Whether a Celery worker takes no tasks at present. Arpeggio's own workers need not say it. */
+  /** Whether a Celery worker is cordoned and takes no tasks at present. Arpeggio's own workers need not report it. */
   readonly isResting?: boolean;
   /** Set while the first processes of a Celery worker run their receivers of `worker_process_init`. */
   readonly isLoading?: true;
-  /** For each running task whose message a Celery worker acknowledged before it began, the task's queue. */
+  /** The queue of each running task whose message a Celery worker acknowledged before the task started. */
   readonly early?: readonly string[];
-  /** What the worker has done since it started. Workers of version 0.1.0 do not say it. */
+  /** What the worker has done since it started. Workers of version 0.1.0 do not report it. */
   readonly done?: WorkReport;
   /** One of `keyRulesVersions`. Absent for workers from before 0.4.0. */
   readonly keyRulesVersion?: number;
@@ -42,35 +47,44 @@ export interface WorkerLease {
   readonly continuesCanvases?: true;
 }
 
-/** The lines of a queue with `perKey` or `unique`, as they were last tended. */
+/** The per-key queues of a queue with `perKey` or `unique`, as of their last maintenance. */
 export interface LinesDepth extends Pick<
   LinesReading,
   'parked' | 'unsorted' | 'startable' | 'merged' | 'keyed' | 'missingKey' | 'separatedByHeader'
 > {
-  /** How many keys have messages, and all their places taken. */
+  /** How many keys have waiting messages and no free permit. */
   readonly fullKeys: number;
-  /** Whether merged messages have their outcome, and wait for a worker to end them. `startable` counts them as one. */
+  /**
+   * Whether duplicates have received their primary's outcome and wait for a worker to end them. `startable` counts them
+   * all as one.
+   */
   readonly hasMerged: boolean;
   /** How many parked messages have no key, or none that can be read. */
   readonly keyless?: number;
-  /** The parked messages have as many bytes as `maxParked` allows. */
+  /** Set if the parked messages have reached the size limit `maxParked`. */
   readonly isFull?: true;
-  /** The operator cannot park the messages that wait in RabbitMQ, so a worker has to. */
+  /** Set if the operator cannot park the messages that wait in RabbitMQ, so that a worker has to. */
   readonly needsWorker?: true;
 }
 
 export interface BrokerDepths {
-  /** Waiting messages by queue, over all priorities, the parked ones too. */
+  /** The number of waiting messages by queue, over all priorities and including parked messages. */
   readonly waiting: ReadonlyMap<string, number>;
-  /** The wanted queues that have lines. A queue gets them when it is first tended under rules by key. */
+  /** The requested queues that have per-key queues. A queue gets them at its first maintenance under key rules. */
   readonly lines?: ReadonlyMap<string, LinesDepth>;
-  /** All queues that have lines, also those that are not wanted. */
+  /** All queues that have per-key queues, including those that were not requested. */
   readonly linedQueues?: ReadonlySet<string>;
-  /** How many messages the workers of WorkerPools have taken so far, by queue. Those of version 0.1.0 do not count. */
+  /**
+   * How many messages the workers of WorkerPools have claimed so far, by queue. Workers of version 0.1.0 are not
+   * counted.
+   */
   readonly takenEver?: ReadonlyMap<string, number>;
-  /** Queues from which workers outside of WorkerPools take, as far as it was seen. */
+  /** Queues from which workers outside of WorkerPools were seen to consume. */
   readonly servedElsewhere?: ReadonlySet<string>;
-  /** How many programs listen to each queue. Only RabbitMQ says so. A busy worker of Arpeggio's own does not listen. */
+  /**
+   * The number of consumers of each queue. Only RabbitMQ reports it. Arpeggio's own workers do not consume while they
+   * are busy.
+   */
   readonly listeners?: ReadonlyMap<string, number>;
   /** The number of dead letters, by queue. Queues without any are missing. */
   readonly dead: ReadonlyMap<string, number>;
@@ -82,26 +96,29 @@ export interface BrokerDepths {
   readonly unread: ReadonlySet<string>;
   /** Queues that refuse messages at present, because they are full. */
   readonly full?: ReadonlySet<string>;
-  /** Absent when there are too many claimed messages to read. */
+  /** The in-flight messages. Absent when there are too many to read. */
   readonly taken?: readonly TakenMessages[];
   readonly leases: readonly WorkerLease[];
-  /** The pods that were resting when `taken` was read, each with the milliseconds left until it takes tasks again. */
+  /** The pods that were cordoned when `taken` was read, each with the milliseconds until its cordon expires. */
   readonly resting: ReadonlyMap<string, number>;
-  /** Tasks that workers took recently and do not know. */
+  /** Tasks that workers recently received but have not registered. */
   readonly unknown: readonly AskedTask[];
-  /** The rules that workers keep, by queue. */
+  /** The traffic rules that workers enforce, by queue. */
   readonly rules: ReadonlyMap<string, StoredRules>;
 }
 
-/** The rules of a queue as the broker has them (`rulesText`), and when the next task may begin. */
+/** The traffic rules of a queue as stored in the broker (`rulesText`), and when the next task may start. */
 export interface StoredRules {
-  /** Empty if the queue only keeps failures. */
+  /** Empty if the queue's only rule is to retain failed messages. */
   readonly text: string;
   readonly nextInMs: number;
   readonly keptFailures?: number;
 }
 
-/** A task that the worker in a pod does not know. `atMs`: when it last said so, by the server's clock. */
+/**
+ * A worker's report of a task that it has not registered. `atMs` is the time of the latest report, by the server's
+ * clock.
+ */
 export interface AskedTask {
   readonly queue: string;
   readonly task: string;
@@ -109,7 +126,7 @@ export interface AskedTask {
   readonly atMs: number;
 }
 
-/** What a reading has to cover. */
+/** The queues and pods that a reading must cover. */
 export interface DepthsWanted {
   readonly queues: readonly string[];
   readonly podUids: readonly string[];

@@ -1,3 +1,5 @@
+// The names of all Redis keys that the broker code uses, and the limits on their size and lifetime. Workers of released
+// versions use the same keys, so the names must not change.
 import { limits } from '#core/base/limits.ts';
 
 /** The keys of kombu's Redis transport and Arpeggio's own, all under the connection's `keyPrefix`. */
@@ -12,7 +14,7 @@ export class BrokerKeys {
     this.unackedIndex = `${prefix}unacked_index`;
   }
 
-  /** A list by its name in kombu (`queueKey`). */
+  /** The key of a list, given its name in kombu (`queueKey`). */
   list(name: string): string {
     return this.#prefix + name;
   }
@@ -27,12 +29,15 @@ export class BrokerKeys {
     return `${this.#prefix}arp:dead:${queue}`;
   }
 
-  /** Counts the worker processes of a pod. Every process with a lower number is gone. */
+  /** Counts the starts of a pod's worker process. Every process with a lower number is dead. */
   counter(podUid: string): string {
     return `${this.#prefix}arp:i:${podUid}`;
   }
 
-  /** When the latest worker processes of a pod began, and why they died (`redis/death-causes.ts`). It goes with the counter. */
+  /**
+   * When the latest worker processes of a pod started, and why they died (`redis/death-causes.ts`). It lives as long as
+   * the incarnation counter.
+   */
   lives(podUid: string): string {
     return `${this.#prefix}arp:lives:${podUid}`;
   }
@@ -41,7 +46,7 @@ export class BrokerKeys {
     return `${this.#prefix}arp:w:${incarnation}`;
   }
 
-  /** Exists while the workers of this pod must take no messages. It expires by itself. */
+  /** Exists while this pod is cordoned, so that its workers claim no messages. Has a TTL. */
   rest(podUid: string): string {
     return `${this.#prefix}arp:rest:${podUid}`;
   }
@@ -51,27 +56,30 @@ export class BrokerKeys {
     return `${this.#prefix}arp:batching:${incarnation}`;
   }
 
-  /** Only with RabbitMQ: when a redelivered message last began. It expires by itself. */
+  /** Only with RabbitMQ: when a redelivered message last started. Has a TTL. */
   get lastCopy(): string {
     return `${this.#prefix}arp:last-copy`;
   }
 
-  /** A number: requests of this worker for messages are void if their first tag has a lower one. It expires by itself. */
+  /** A tag number. Claim requests of this worker are void if their first tag has a lower number. Has a TTL. */
   void(incarnation: string): string {
     return `${this.#prefix}arp:void:${incarnation}`;
   }
 
-  /** Deaths of workers under investigation: the number of suspects left, by the dead worker. */
+  /** Worker deaths under investigation: the number of remaining suspects, by dead worker. */
   get deaths(): string {
     return `${this.#prefix}arp:deaths`;
   }
 
-  /** What workers may take from a queue (`rulesText`), by queue. Further keys below it say what they took. */
+  /**
+   * The traffic rules (`rulesText`), by queue. Keys with this prefix record what workers have claimed under those
+   * rules.
+   */
   get traffic(): string {
     return `${this.#prefix}arp:traffic`;
   }
 
-  /** The queues that keep the messages of failed tasks, each with the number of dead letters that it keeps. */
+  /** The queues that retain the messages of failed tasks, each with its maximum number of dead letters. */
   get keptFailures(): string {
     return `${this.traffic}:failed`;
   }
@@ -86,72 +94,83 @@ export class BrokerKeys {
     return `${this.#prefix}arp:queues`;
   }
 
-  /** How many messages workers have taken so far, by queue. */
+  /** How many messages workers have claimed so far, by queue. */
   get taken(): string {
     return `${this.traffic}:taken`;
   }
 
-  /** The names of all Celery workers' books (`CeleryBook`), each with what its worker says of itself. */
+  /** The names of all Celery workers' unacked sets (`CeleryBook`), each with its worker's latest report. */
   get books(): string {
     return `${this.#prefix}arp:books`;
   }
 
-  /** The two keys in which a Celery worker of ours keeps what kombu otherwise keeps in `unacked` and `unacked_index`. */
+  /** The two keys that a Celery worker in a pool uses instead of kombu's shared `unacked` and `unacked_index`. */
   book(name: string): Book {
     return { unacked: `${this.unacked}:${name}`, unackedIndex: `${this.unackedIndex}:${name}` };
   }
 
-  /** What happened to a task whose worker is gone. RabbitMQ itself returns its message, which cannot say it. */
+  /**
+   * What happened to a task whose worker died. RabbitMQ requeues the message unchanged, so the message cannot carry
+   * this.
+   */
   lost(tag: string): string {
     return `${this.#prefix}arp:lost:${tag}`;
   }
 
-  /** Messages for the operator to send to RabbitMQ: those that only gone workers had, and those that it did not take. */
+  /**
+   * Messages that the operator must publish to RabbitMQ: those that only dead workers had, and those that RabbitMQ did
+   * not accept.
+   */
   get back(): string {
     return `${this.#prefix}arp:back`;
   }
 
-  /** With RabbitMQ: who has a call, or that its task is over (`rabbitmq/held-messages/calls.lua`). */
+  /** With RabbitMQ: which worker holds a call, or that its task has ended (`rabbitmq/held-messages/calls.lua`). */
   call(name: string): string {
     return `${this.#prefix}arp:call:${name}`;
   }
 
-  /** With RabbitMQ: exists while a copy of a parked call may come (`rabbitmq/held-messages/park.lua`). */
+  /** With RabbitMQ: exists while a copy of a parked call may still be delivered (`rabbitmq/held-messages/park.lua`). */
   parked(call: string): string {
     return `${this.#prefix}arp:parked:${call}`;
   }
 
-  /** With RabbitMQ: the queues of which messages were parked, by the second at which that was last tried. */
+  /** With RabbitMQ: the queues whose messages were parked, scored by the second of the latest try to park some. */
   get parkedQueues(): string {
     return `${this.#prefix}arp:parked-queues`;
   }
 
-  /** With RabbitMQ: messages on their way back to it, after the rules by key have gone (`rabbitmq/parking/unpark.lua`). */
+  /**
+   * With RabbitMQ: messages on their way back to RabbitMQ after the key rules were removed
+   * (`rabbitmq/parking/unpark.lua`).
+   */
   unparked(queue: string): string {
     return `${this.#prefix}arp:unparked:${queue}`;
   }
 
-  /** With RabbitMQ: how a queue is to be made, by its name; absent for one without wishes. */
+  /** With RabbitMQ: how to declare each queue, by its name. A queue without special settings has no entry. */
   get wishes(): string {
     return `${this.#prefix}arp:wishes`;
   }
 
-  /** With RabbitMQ: the TypeScript worker that may take from a queue with `x-single-active-consumer`. It expires by itself. */
+  /** With RabbitMQ: the TypeScript worker that may consume from a queue with `x-single-active-consumer`. Has a TTL. */
   activeWorker(queue: string): string {
     return `${this.#prefix}arp:active:${queue}`;
   }
 
-  /** With RabbitMQ: exists while a queue is full and refuses messages. It expires by itself. */
+  /** With RabbitMQ: exists while a queue is full and refuses messages. Has a TTL. */
   full(queue: string): string {
     return `${this.#prefix}arp:full:${queue}`;
   }
 
-  /** The nodenames of workers on RabbitMQ, by the time when each was written down. */
+  /** The nodenames of workers on RabbitMQ, scored by the time at which each was recorded. */
   get nodes(): string {
     return `${this.#prefix}arp:nodes`;
   }
 
-  /** Ids of messages that were withdrawn but not found in their queue, by the second in which they were marked. */
+  /**
+   * Ids of messages that were withdrawn but not found in their queue, scored by the second in which they were marked.
+   */
   get marked(): string {
     return `${this.#prefix}arp:marked`;
   }
@@ -161,7 +180,7 @@ export class BrokerKeys {
     return `${this.schedule}revoked`;
   }
 
-  /** Up to when revokes have ended for each queue. It exists while revokes are stored. */
+  /** For each queue, the time up to which revokes have expired. The key exists while revokes are stored. */
   get revokeCutoffs(): string {
     return `${this.#prefix}arp:revoke-cutoffs`;
   }
@@ -171,57 +190,66 @@ export class BrokerKeys {
     return `${this.#prefix}arp:revoke-marks:${queue}`;
   }
 
-  /** The revoked ids whose messages workers have taken from this queue. */
+  /** The revoked ids whose messages workers have claimed from this queue. */
   discarded(queue: string): string {
     return `${this.#prefix}arp:discarded:${queue}`;
   }
 
-  /** The names of drops whose ends are not stored yet, by the second. Each has a list of its messages below this key. */
+  /**
+   * The names of drops (deletions of waiting tasks) whose outcomes are not stored yet, scored by the second. Each drop
+   * has a list of its messages, with this key as prefix.
+   */
   get drops(): string {
     return `${this.#prefix}arp:drops`;
   }
 
-  /** What the keys of the schedule begin with: messages that wait for their eta (`redis/schedule-script.ts`). */
+  /** The key prefix of the schedule, where messages wait for their eta (`redis/schedule-script.ts`). */
   get schedule(): string {
     return `${this.#prefix}arp:eta:`;
   }
 
-  /** What the keys begin with in which the messages of a queue wait by key (`key-lines/open-lines.lua`). */
+  /** The key prefix of a queue's per-key queues (`key-lines/open-lines.lua`). */
   lines(queue: string): string {
     return `${this.#prefix}arp:lines:${queue}$`;
   }
 
-  /** The queues that have such keys. */
+  /** The set of queues that have per-key queues. */
   get linedQueues(): string {
     return `${this.#prefix}arp:lined`;
   }
 
-  /** The tags of running tasks whose messages have left this book, given by its whole key. It expires by itself. */
+  /**
+   * The tags of running tasks that were acknowledged early, and so have left the in-flight record with this full key.
+   * Has a TTL.
+   */
   earlyTags(book: string): string {
     return `${this.#prefix}arp:early:${book}`;
   }
 
-  /** What the keys of the beats of pools begin with. The name of the app follows (`redis/read-beat.ts`). */
+  /** The key prefix for the Celery beats of pools. The name of the app follows (`redis/read-beat.ts`). */
   get beat(): string {
     return `${this.#prefix}arp:beat:`;
   }
 
-  /** Tasks that workers took recently and do not know: `[queue, task, pod UID]`, by the time of the question. */
+  /**
+   * Tasks that workers recently received but have not registered: `[queue, task, pod UID]`, scored by the time of the
+   * report.
+   */
   get unknownTasks(): string {
     return `${this.#prefix}arp:unknown`;
   }
 
-  /** How Celery clients send each task, as its workers said last: options by the name of the task, as JSON. */
+  /** The options with which Celery clients send each task, as workers last reported them: JSON, by task name. */
   get declared(): string {
     return `${this.#prefix}arp:declared`;
   }
 
-  /** The same for each app that the pools of a connection run, by the app. `scope` names the connection. */
+  /** The same options for each app that the pools of a connection run, by app. `scope` names the connection. */
   declaredByApps(scope: string): string {
     return `${this.declared}:${scope}`;
   }
 
-  /** The operator's answers about these tasks, by `[queue, task]`. */
+  /** The operator's replies to `unknownTasks`, which say where each task is registered, by `[queue, task]`. */
   get taskPlaces(): string {
     return `${this.#prefix}arp:places`;
   }
@@ -244,13 +272,13 @@ export class BrokerKeys {
   }
 }
 
-/** Where claimed messages are recorded. */
+/** The two Redis keys that record which messages workers have claimed and not yet acknowledged. */
 export interface Book {
   readonly unacked: string;
   readonly unackedIndex: string;
 }
 
-/** The longest list of bytes that wake workers. One is enough: a worker that wakes up wakes the next. */
+/** Maximum length of a wake-up list. One entry is enough, because a worker that wakes up wakes the next. */
 export const BELL_BYTES = 64;
 
 export const BELL_SECONDS = 86_400;
@@ -258,26 +286,26 @@ export const BELL_SECONDS = 86_400;
 /** How long the keys of a connection, a queue or a beat outlast their owner. Dead letters are among them, so it is long. */
 export const ORPHANED_SECONDS = 90 * 86_400;
 
-/** How many dead letters a queue keeps, the newest. */
+/** Maximum number of dead letters in a queue. The newest are retained. */
 export const DEAD_LETTERS = limits.deadLetters;
 
-/** How long the counter of a pod's worker processes is kept after the pod is gone. */
+/** How long a pod's incarnation counter is retained after the pod is deleted. */
 export const RETIRED_SECONDS = 7 * 86_400;
 
-/** Of so many worker processes of a pod, the beginning and the cause of death are kept. */
+/** The number of a pod's latest worker processes whose start time and cause of death are retained. */
 export const KEPT_STARTS = 100;
 
-/** How long the death of a worker is investigated at most. */
+/** Maximum duration of the investigation of a worker's death. */
 export const DEATH_SECONDS = 86_400;
 
-/** How long a mark is kept: longer than any message should wait. */
+/** How long the mark of a withdrawn id is retained: longer than any message should wait. */
 export const MARKED_SECONDS = 7 * 86_400;
 
-/** One call to the schedule handles so many messages at most. */
+/** Maximum number of messages that one call of the schedule script handles. */
 export const MESSAGES_A_CALL = 200;
 
-/** How long a revoke also holds for messages that are sent after it: Celery's `REVOKE_EXPIRES`. */
+/** How long a revoke also applies to messages that are sent after it: Celery's `REVOKE_EXPIRES`. */
 export const REVOKED_MS = 3 * 3_600_000;
 
-/** How long a revoke is stored at most. */
+/** Maximum time for which a revoke is stored. */
 export const MAX_REVOKE_AGE_MS = MARKED_SECONDS * 1_000;

@@ -1,3 +1,5 @@
+// The interfaces of a message broker: `Broker` for publishers and the operator, and `Consumer` for one worker process.
+// They are implemented for Redis, for RabbitMQ and in memory.
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { ResultWrite } from '../results/result-store.ts';
@@ -27,43 +29,48 @@ export interface DeadLetter {
   readonly message: string;
   /** The original message. */
   readonly text: string;
-  /** If true, it is kept only for a queue with `keptFailures`. */
+  /** If true, the dead letter is stored only if its queue has `keptFailures`. */
   readonly needsKeepFailed?: boolean;
 }
 
 /**
- * What has to be sent and stored after one run of a task. Each part is complete before the next begins. After an error
- * all parts may be repeated.
+ * What a worker must publish and store after one attempt of a task. Each part is complete before the next begins. After
+ * an error all parts may be repeated.
  */
 export interface Settlement {
   readonly publications: readonly Publication[];
   readonly results: readonly ResultWrite[];
   readonly deadLetters: readonly DeadLetter[];
-  /** The publications are the task's next run. So the results come before them, or they might replace that run's. */
+  /**
+   * Set if the publications are the task's retry. The results are then stored first, or they might overwrite those of
+   * the retry.
+   */
   readonly isRetry?: boolean;
-  /** The task is over, and no result proves that: it stores none, or it had to report to a chord afterwards. */
+  /**
+   * Set if the task has ended but no result proves it: the task stores none, or it had to report to a chord afterwards.
+   */
   readonly endsUnproven?: boolean;
-  /** The message to release. If undefined, it stays with the worker. */
+  /** The tag of the message to acknowledge. If undefined, the message stays in flight. */
   readonly tag: string | undefined;
 }
 
 /**
- * How a worker ended. `Stopped`: it was asked to, and could not finish its tasks in time. `Died`: it ended by itself,
- * and one of its tasks may be the reason.
+ * How a worker ended. `Stopped`: it was asked to stop, and could not finish its tasks in time. `Died`: it ended
+ * unexpectedly, and one of its tasks may be the cause.
  */
 export type WorkerEnd = 'Stopped' | 'Died';
 
-/** The broker could not be reached or did not answer in time. Whether it did anything is unknown. */
+/** The broker could not be reached or did not reply in time. Whether it executed the request is unknown. */
 export class BrokerUnavailable extends Error {
   override readonly name = 'BrokerUnavailable';
   /**
-   * The broker answered, did nothing, and will always refuse this request, for example because a queue's key is not a
+   * The broker replied, did nothing, and will always refuse this request, for example because a queue's key is not a
    * list.
    */
   readonly isRefusal: boolean;
-  /** The broker answered that the account lacks the right to do this. Somebody may grant it. */
+  /** The broker replied that the account lacks the permission for this request. An administrator may grant it. */
   readonly isForbidden: boolean;
-  /** Only one queue takes no messages at present, because it is full, say. Messages for others can be sent. */
+  /** Only one queue refuses messages at present, for example because it is full. Other queues still accept them. */
   readonly isOfOneQueue: boolean;
 
   constructor(
@@ -88,114 +95,123 @@ export interface Broker {
   /** The number of waiting messages, by queue. A queue that does not exist has none. */
   waiting(queues: readonly string[]): Promise<ReadonlyMap<string, number>>;
   /**
-   * Returns those of the ids whose message waits in the queue, its lines or the schedule, or was claimed by a worker. Returns all
-   * of them if a priority list is too long to be read whole (10,000 messages, 64 MiB).
+   * Returns the ids whose message is waiting, parked, scheduled or in flight. Returns all ids if a priority list is too
+   * long to be read completely (10,000 messages, 64 MiB).
    */
   find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>>;
   /**
-   * Removes the waiting, parked and scheduled messages with these ids and returns the ids that it removed. Claimed messages
-   * stay with their workers.
+   * Removes the waiting, parked and scheduled messages with these ids and returns the ids that it removed. In-flight
+   * messages stay with their workers.
    *
-   * If a priority list is too long to be read whole (10,000 messages, 64 MiB), the ids that were not found are marked,
-   * and Celery's workers are told to revoke them. No worker then runs them, and their results say REVOKED.
+   * If a priority list is too long to be read completely (10,000 messages, 64 MiB), the ids that were not found are
+   * marked as withdrawn, and Celery's workers get a revoke for them. No worker then runs them, and their results say
+   * REVOKED.
    */
   withdraw(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>>;
   /**
-   * Tells every worker, Arpeggio's and Celery's, not to run these tasks and to stop those that run: Celery's `revoke`
-   * with `terminate`. Their results then say REVOKED. A worker that is not connected misses it.
+   * Broadcasts Celery's `revoke` with `terminate` to every worker, Arpeggio's and Celery's: these tasks must not start,
+   * and running ones are stopped. Their results then say REVOKED. A worker that is not connected misses the broadcast.
    *
-   * A worker may return such a message to its queue, because it stops or dies. No worker runs the task then.
+   * If such a message is requeued because its worker stops or dies, no other worker runs the task.
    */
   revoke(ids: ReadonlySet<string>): Promise<void>;
   /**
-   * Asks every worker, Arpeggio's and Celery's, which of these tasks it has: with Celery's `active`, and about tasks
-   * that no worker runs with `query_task`, `scheduled` and `stats`. Takes up to four seconds if a worker does not
-   * answer.
+   * Queries every worker, Arpeggio's and Celery's, for which of these tasks it holds. Uses Celery's `active` first,
+   * then `query_task`, `scheduled` and `stats` for tasks that no worker runs. Takes up to four seconds if a worker does
+   * not reply.
    */
   ask(ids: ReadonlySet<string>): Promise<Census>;
   /**
-   * Returns the messages of a pod's gone worker processes to the front of their queues, marked as redelivered. With
-   * `Died`, the default, each also counts one more death. A process is gone when its number is below the pod's counter.
-   * Resolves to the number of returned messages.
+   * Requeues the messages of a pod's dead worker processes at the front of their queues, marked as redelivered. With
+   * `Died`, the default, each message also counts one more death. A process is dead when its number is below the pod's
+   * incarnation counter. Resolves to the number of requeued messages.
    */
   restoreGone(podUid: string, end?: WorkerEnd): Promise<number>;
   /**
-   * Records that the pod is gone for good, with all its worker processes, and returns their messages. With `upTo` only
-   * processes up to that number are gone, and a younger one may live.
+   * Records that the pod and all its worker processes have ended permanently, and requeues their messages. With `upTo`,
+   * only processes up to that number have ended, and a later one may be alive.
    */
   retire(podUid: string, end?: WorkerEnd, upTo?: number): Promise<number>;
   /**
-   * Returns the messages of workers in a pod that are silent but may still live. A worker that reports again learns
-   * that it has lost these messages, and goes on with others.
+   * Requeues the messages of a pod's workers that are unresponsive but may still be alive. A worker that reports again
+   * learns that it has lost these messages, and continues with others.
    */
   takeBack(podUid: string): Promise<number>;
   /**
-   * Makes the workers of these pods take no more messages, for `forMs` or until `resume`. Once this has resolved, none
-   * of their claims returns anything. They finish the messages that they have. Workers of version 0.1.0 ignore this.
+   * Cordons these pods: their workers claim no more messages, for `forMs` or until they are uncordoned. Once this has
+   * resolved, none of their claims returns anything. They finish the messages that they hold. Workers of version 0.1.0
+   * ignore this.
    */
   rest(podUids: readonly string[], forMs: number): Promise<void>;
-  /** Lets the workers of these pods take messages again. */
+  /** Lets the workers of these pods claim messages again. */
   resume(podUids: readonly string[]): Promise<void>;
   /**
-   * Sets what workers may take from these queues, all workers together; undefined for as much as they like. Holds for
-   * the next message that a worker takes. Workers of version 0.1.0 ignore this.
+   * Sets the traffic rules of these queues, which limit all workers together. Undefined removes the limits. The rules
+   * apply from the next claim on. Workers of version 0.1.0 ignore them.
    */
   setRules(rules: ReadonlyMap<string, TrafficRules | undefined>): Promise<void>;
 }
 
-/** Handles one request of Celery's remote control in a worker. Returns the answer as JSON, or undefined for none. */
+/** Handles one request of Celery's remote control in a worker. Returns the reply as JSON, or undefined to send none. */
 export type ControlAnswer = (request: ControlRequest) => unknown;
 
 /**
- * The broker as one worker process uses it, which takes from some queues. Every method throws `BrokerUnavailable` and
+ * The broker as one worker process uses it to consume from its queues. Every method throws `BrokerUnavailable` and
  * nothing else.
  */
 export interface Consumer {
   /** `<podUID>.<n>`. */
   readonly incarnation: string;
   /**
-   * Claims up to `most` messages, the most urgent first, from the queues in turn. They belong to this worker at once.
-   * `atWork`: the tasks that the worker runs already; default 0.
+   * Claims up to `maxMessages` messages, the most urgent first, round-robin over the queues. They belong to this worker
+   * immediately. `runningTasks` is the number of tasks that the worker already runs; default 0.
    *
-   * Suspects, which may have killed a worker, come before all other messages. The worker takes one only if it runs few
-   * enough other tasks. Otherwise the suspect waits until this worker has less to do, or another worker takes it.
+   * Suspects, which may have killed a worker, come before all other messages. The worker claims one only if it runs few
+   * enough other tasks. Otherwise the suspect waits until this worker is less busy, or another worker claims it.
    */
   claim(most: number, atWork?: number): Promise<readonly Delivery[]>;
-  /** Whether the latest claim returned nothing because this pod rests: it is to be removed soon. */
+  /** Whether the latest claim returned nothing because this pod is cordoned and will be removed soon. */
   readonly isResting: boolean;
-  /** True if the latest claim is known to have left nothing. Then `awaitWork` may follow without a claim that finds none. */
+  /**
+   * True if the latest claim is known to have emptied the queues. The worker may then call `awaitWork` without another,
+   * empty claim.
+   */
   readonly isDrained?: boolean;
-  /** Absent if the broker lives in the worker's process. The worker then keeps messages until their eta. */
+  /** Absent if the broker is in the worker's own process. The worker then holds messages until their eta. */
   readonly schedule?: WorkerSchedule;
   /**
-   * Performs settlements, in one request if the broker can. If results are stored elsewhere, the store may refuse a
-   * single one after other parts are done. Publications that were sent are not sent again when these settlements are
-   * repeated.
+   * Performs settlements, in one request if the broker can. If results are stored elsewhere, that store may refuse a
+   * single result after other parts are done. When these settlements are repeated, publications that were already sent
+   * are not sent again.
    */
   settle(batch: readonly Settlement[]): Promise<void>;
   /**
-   * Begins to send the publications of a settlement that has to wait for an earlier `settle`. Its own `settle` must
-   * follow: that waits for them, and sends again what has failed. Absent if the broker gains nothing by it.
+   * Starts sending the publications of a settlement that has to wait for an earlier `settle`. Its own `settle` must
+   * follow, which waits for them and resends those that failed. Absent if the broker gains nothing from this.
    */
   publishAhead?(settlement: Settlement): void;
-  /** Tells the calls that were merged into a task how it has ended. It comes before `settle`, and may be repeated. */
+  /** Passes the outcome of a primary call to its duplicates. Call it before `settle`. It is idempotent. */
   endSurvivor(end: SurvivorEnd): Promise<void>;
-  /** Absent if the broker merges no calls. */
+  /** Absent if the broker does not deduplicate calls. */
   readonly survivors?: RunningSurvivors | undefined;
-  /** Returns messages that were not begun to the front of their queues, unchanged and in their order. */
+  /** Requeues messages whose tasks have not started at the front of their queues, unchanged and in order. */
   handBack(deliveries: readonly Delivery[]): Promise<void>;
   /**
-   * Claims from these queues only, from the next claim on. What was claimed before stays with this worker. None is
-   * allowed.
+   * Sets the queues to claim from, starting with the next claim. The list may be empty. Messages that are in flight
+   * stay with this worker.
    */
   takeFrom(queues: readonly string[]): void;
-  /** Call it after the last claim. Other workers then get each exclusive queue of which this one has no message left. */
+  /**
+   * Call it after the last claim. It releases to other workers each exclusive queue of which this worker holds no more
+   * messages.
+   */
   drain?(): void;
   /** Resolves when there may be messages to claim, or when the signal aborts. Never rejects. */
   awaitWork(signal: AbortSignal): Promise<void>;
   /**
-   * Answers Celery's remote control as the worker with this nodename. Resolves when it listens, and goes on until the
-   * consumer is closed. Requests are missed while the connection is down. Rejects if the account may not listen.
+   * Serves Celery's remote control as the worker with this nodename. Resolves once it is subscribed, and continues
+   * until the consumer is closed. Requests are missed while the connection is down. Rejects if the account may not
+   * subscribe.
    */
   obey(nodename: string, answer: ControlAnswer): Promise<void>;
   close(): void;

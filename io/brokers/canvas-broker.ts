@@ -1,12 +1,17 @@
+// The interface through which the operator reads the canvases that Celery clients send to a queue, and learns of their
+// revokes. It is implemented for Redis and for RabbitMQ.
 import type { DeadLetter } from './broker.ts';
 import type { DeclaredAnswer, PoolApps } from './declared-tasks.ts';
 
 /** A message that waits in a queue for canvases. It stays there until it is removed, so that a crash loses nothing. */
 export interface WaitingMessage {
   readonly text: string;
-  /** Present if the message is too long to be read: its id, or an empty text. `text` is only its start then. */
+  /**
+   * Present if the message is too large to be read: its id, or an empty string. `text` is then only the start of the
+   * message.
+   */
   readonly oversizedId?: string;
-  /** The client has revoked this canvas, so it must not begin. */
+  /** Set if the client has revoked this canvas, so that it must not start. */
   readonly isRevoked?: boolean;
   /** Removes the message, if it is still there. */
   remove(): Promise<void>;
@@ -14,16 +19,16 @@ export interface WaitingMessage {
   bury(why: Pick<DeadLetter, 'reason' | 'message'>): Promise<void>;
 }
 
-/** A message that a search has come upon. */
+/** A message that a search has found. */
 export interface FoundMessage {
-  /** Empty if the message is too long to be searched. */
+  /** Empty if the message is too large to be searched. */
   readonly text: string;
-  /** Call it when the message is to be taken. */
+  /** Returns the full message. Call it once the canvas is to be started. */
   open(): Promise<WaitingMessage>;
 }
 
 export interface SearchOrder {
-  /** Shows the messages again that were shown before. */
+  /** If true, the search also returns the messages that it returned before. */
   readonly fromStart: boolean;
   /** If false, nothing more is fetched from the broker. */
   readonly readsOn: boolean;
@@ -32,46 +37,55 @@ export interface SearchOrder {
 export interface SearchPage {
   /** Empty at the end of the queue. */
   readonly messages: readonly FoundMessage[];
-  /** Messages of earlier pages may be gone. Those that are not will be shown again. */
+  /**
+   * True if the search has restarted. Messages of earlier pages may have left the queue, and the others will be
+   * returned again.
+   */
   readonly isAnew: boolean;
-  /** The search has ended, because the broker may drop messages that it hands out more often. */
+  /** True if the search has stopped because more redeliveries could make the broker drop messages. */
   readonly isWorn?: boolean;
 }
 
-/** Waiting messages that are in this process, and the memory that they take. */
+/** The number of waiting messages that this process has fetched, and the memory that they use. */
 export interface HandedOut {
   readonly count: number;
   readonly bytes: number;
 }
 
-/** `terminates`: the request also ends tasks that run. */
+/** `terminates` is true if the revoke also stops running tasks. */
 export type RevokeListener = (ids: readonly string[], terminates: boolean) => void;
 
 /** What the operator needs of a broker for canvases that Celery clients send. Methods throw `BrokerUnavailable`. */
 export interface CanvasBroker {
-  /** Up to `most` messages, and at most `MOST_CANVASES`: the most urgent, of these the oldest. Empty for an empty queue. */
+  /**
+   * Returns up to `maxMessages` messages, and at most `MOST_CANVASES`: by priority, then oldest first. Empty for an
+   * empty queue.
+   */
   oldest(queue: string, most: number): Promise<readonly WaitingMessage[]>;
-  /** The next few waiting messages that no call has shown yet. It must not run beside `oldest` for the same queue. */
+  /**
+   * Returns the next page of waiting messages that no call has returned yet. It must not run concurrently with `oldest`
+   * for the same queue.
+   */
   search?(queue: string, order: SearchOrder): Promise<SearchPage>;
-  /** Only for a broker that shows a message by handing it out. */
+  /** What this process holds unacknowledged. Only for a broker that must deliver a message to show it. */
   handedOut?(queue: string): HandedOut;
-  /** Ends the search, and returns what was handed out. */
+  /** Ends the search, and requeues the messages that were fetched for it. */
   letGo?(queue: string): void;
-  /** Calls `ring` once, when the queue may have a message. It is only a hint, and not every broker gives it. */
+  /** Calls `wake` once, when the queue may have a message. It is only a hint, and not every broker gives it. */
   onMessage?(queue: string, ring: () => void): void;
   /**
-   * Takes canvases with these ids out of the queue, and returns the ids of those. Others that still wait have
-   * `isRevoked` when it is their turn. `found` gets the text of each message before it is taken out.
+   * Removes the canvases with these ids from the queue, and returns the ids that it removed. Those that it misses have
+   * `isRevoked` when they are read. `found` gets the text of each message before it is removed.
    */
   withdraw(queue: string, ids: ReadonlySet<string>, found?: (text: string) => void): Promise<ReadonlySet<string>>;
   /** Calls `revoked` with the ids of each `revoke` that a Celery client sends to the workers. Rejects if that is forbidden. */
   hearRevokes(revoked: RevokeListener): Promise<void>;
-  /** Calls `revoked` with the ids that the workers know to be revoked. Rejects if one of them does not say. */
+  /** Calls `revoked` with the ids that the workers already know to be revoked. Rejects if a worker does not reply. */
   revokedBefore(revoked: (ids: readonly string[]) => void): Promise<void>;
-  /** How Celery clients send each task, as its workers said at most `maxAgeMs` ago. */
+  /** The options with which Celery clients send each task, as workers reported them at most `maxAgeMs` ago. */
   declaredTasks(maxAgeMs: number, apps: PoolApps): Promise<DeclaredAnswer>;
   close(): void;
 }
 
-/** The most messages that are read at once. */
+/** Maximum number of canvas messages that one call reads. */
 export const MOST_CANVASES = 64;

@@ -1,11 +1,14 @@
+// Parses the name of a Celery worker's unacked set, and decides whether this cluster's operator may requeue the
+// messages in it. Several clusters can share one broker.
+
 /**
- * The messages that one start of a Celery worker's container holds. The launcher (`python/`) gives each start its
- * own keys for them, so it is known exactly what a vanished pod had.
+ * The in-flight messages of one start of a Celery worker's container. The launcher (`python/`) gives each start its own
+ * Redis keys for them, so that the operator knows exactly what a lost pod held.
  */
 export interface CeleryBook {
-  /** `<cluster>:<namespace>:<pool>:<podUID>.<n>`, as in the list of all books. */
+  /** `<cluster>:<namespace>:<pool>:<podUID>.<n>`, as in the list of all unacked sets. */
   readonly name: string;
-  /** The UID of the pool's namespace; empty if the pod was not told. */
+  /** The UID of the pool's namespace; empty if the pod was not configured with it. */
   readonly cluster: string;
   readonly podUid: string;
   /** The number of this start. */
@@ -19,14 +22,17 @@ export function parseBook(name: string): CeleryBook | undefined {
   return cluster === undefined || podUid === undefined ? undefined : { name, cluster, podUid, n: Number(n) };
 }
 
-/** A worker that has not reported for so long is gone, and so is the operator that would have returned its messages. */
+/**
+ * After this time without a report, a worker counts as dead, and so does the operator that would have requeued its
+ * messages.
+ */
 const ABANDONED_SECONDS = 600;
 
 /**
- * Whether an operator of this cluster may return the messages. A book without a cluster belongs to everybody. So does
- * one whose worker is silent for long: its namespace was deleted, or its cluster was restored from a backup.
+ * Whether an operator of this cluster may requeue the messages. Any operator may do so for a set without a cluster, and
+ * for an abandoned one: its namespace was deleted, or its cluster was restored from a backup.
  *
- * `silentSeconds`: how long ago the worker last reported, if it ever did.
+ * `secondsSinceReport` is undefined if the worker has never reported.
  */
 export function isOwnBook(name: string, own: string | undefined, silentSeconds: number | undefined): boolean {
   const cluster = parseBook(name)?.cluster;

@@ -1,24 +1,29 @@
+// Finds out which workers hold given tasks, using Celery's `inspect` commands. The operator uses it to decide whether a
+// task's message is lost, so a task counts as not held only if every worker has replied.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { idsHeld, uptimeMsOf, type InspectMethod } from '#core/celery/inspection.ts';
 
-/** The answers of a broker's workers about some tasks. */
+/** What the workers of a broker replied about some tasks. */
 export interface Census {
-  /** The nodename of the worker that runs a task or keeps it for later, by task id. */
+  /** The nodename of the worker that runs a task or has reserved it, by task id. */
   readonly holders: ReadonlyMap<string, string>;
   /**
-   * How long each worker has lived, in milliseconds, by nodename. Empty if every task has a holder, since then no
-   * worker is asked. If nothing can be said about tasks without a holder: why, as a sentence for a person.
+   * The uptime of each worker in milliseconds, by nodename. Empty if every task has a holder, since uptimes are then
+   * not queried. If nothing can be concluded about tasks without a holder, a sentence for the user that says why.
    */
   readonly workers: Result<ReadonlyMap<string, number>, string>;
 }
 
-/** One worker's answer to one question. */
+/** One worker's reply to one `inspect` command. */
 export interface Answer {
   readonly nodename: string;
   readonly answer: unknown;
 }
 
-/** The replies to some questions. `heard`: how many workers received them. Each question needs as many replies. */
+/**
+ * The replies to some commands. `heard` is the number of workers that received them, and so the number of replies that
+ * each command needs.
+ */
 export interface Answers {
   readonly heard: number;
   readonly replies: ReadonlyMap<InspectMethod, readonly Answer[]>;
@@ -26,7 +31,7 @@ export interface Answers {
 
 export type Ask = (methods: readonly InspectMethod[], ids: ReadonlySet<string>) => Promise<Answers>;
 
-/** Asks which workers run these tasks, and then which have the others. Throws what `ask` throws. */
+/** Queries which workers run these tasks, and then which have reserved the others. Throws what `inspect` throws. */
 export async function takeCensus(ids: ReadonlySet<string>, ask: Ask): Promise<Census> {
   const running = answeredIn(await ask(['active'], ids));
   const held = holdersAmong(ids, running);
@@ -40,7 +45,7 @@ export async function takeCensus(ids: ReadonlySet<string>, ask: Ask): Promise<Ce
   return { holders, workers: nobody === undefined ? ok(uptimesOf(others)) : fail(nobody) };
 }
 
-/** Leaves out replies of workers that failed to answer the question. */
+/** Leaves out the replies of workers that failed to execute the command. */
 function answeredIn({ heard, replies }: Answers): Answers {
   const answered = [...replies].map(([method, own]) => {
     return [method, own.filter(({ answer }) => idsHeld(method, answer) !== undefined)] as const;
@@ -66,8 +71,8 @@ function uptimesOf({ replies }: Answers): ReadonlyMap<string, number> {
 }
 
 /**
- * Why nothing can be said about tasks without a holder. A worker that received a question and did not answer may have
- * any task. So may workers that do not receive remote control.
+ * Why nothing can be concluded about tasks without a holder. A worker that received a command and did not reply may
+ * hold any task. So may workers that do not receive remote control.
  */
 function silenceOf({ heard, replies }: Answers): string | undefined {
   if (heard === 0) return 'no worker hears remote control at present';

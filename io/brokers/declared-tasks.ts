@@ -1,3 +1,5 @@
+// Collects the options that Celery apps declare for their tasks, such as routes, by querying workers through remote
+// control. The operator needs them to send the tasks of a canvas as a Celery client would.
 import type { Redis } from 'ioredis';
 import { declaredNames, readDeclared, type DeclaredOptions } from '#core/from-celery/declared-options.ts';
 import { writeBounded } from '../redis/full-redis.ts';
@@ -6,24 +8,24 @@ import { answered } from './redis/answered.ts';
 import type { AsksWorkers } from './worker-replies.ts';
 
 export interface DeclaredAnswer {
-  /** Of each task that a worker has ever named. */
+  /** The options of each task that a worker has ever reported. */
   readonly options: DeclaredOptions;
-  /** How many workers received the question and have not answered. They may have tasks that `options` lacks. */
+  /** How many workers received the query and have not replied. They may have tasks that `options` lacks. */
   readonly silent: number;
-  /** Absent if each app of the pools has answered, now or before. */
+  /** Absent if each app of the pools has replied, now or earlier. */
   readonly unanswered?: {
     readonly apps: readonly string[];
-    /** The tasks of the other apps, and of workers that have just answered. The rest of `options` may be out of date. */
+    /** The tasks of the other apps, and of workers that have just replied. The rest of `options` may be out of date. */
     readonly certain: ReadonlySet<string>;
   };
 }
 
 /** The apps that the Celery pools of a connection run. A new image is a new app. */
 export interface PoolApps {
-  /** Names the connection. Others may use the same broker. */
+  /** Names the connection, since other connections may use the same broker. */
   readonly scope: string;
   readonly wanted: readonly string[];
-  /** The app of each worker that runs one of them now, by its nodename. */
+  /** The app of each worker that currently runs one of these apps, by nodename. */
   ofWorkers(): ReadonlyMap<string, string>;
 }
 
@@ -33,14 +35,14 @@ interface WorkerAnswer {
 }
 
 /**
- * How Celery clients send each task of a broker: the options that only its workers know. They are also stored, because there
- * may be no worker when a canvas arrives.
+ * Queries and caches the task options that only workers know. They are also stored in Redis, because no worker may be
+ * running when a canvas arrives.
  */
 export class DeclaredTasks {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
   readonly #questions: AsksWorkers;
-  /** `atMs` is when the workers answered: infinite while they are asked. */
+  /** `atMs` is when the workers replied, or infinite while the query is in progress. */
   #known: { readonly answer: Promise<DeclaredAnswer>; readonly apps: string; atMs: number } | undefined;
 
   constructor(options: { readonly client: Redis; readonly keys: BrokerKeys; readonly questions: AsksWorkers }) {
@@ -49,7 +51,7 @@ export class DeclaredTasks {
     this.#questions = options.questions;
   }
 
-  /** Asks the workers, unless they answered less than `maxAgeMs` ago. Throws `BrokerUnavailable`. */
+  /** Queries the workers, unless they replied less than `maxAgeMs` ago. Throws `BrokerUnavailable`. */
   async read(maxAgeMs: number, apps: PoolApps): Promise<DeclaredAnswer> {
     const known = this.#known;
     if (known?.apps === apps.wanted.join() && performance.now() - known.atMs <= maxAgeMs) return known.answer;
@@ -72,7 +74,7 @@ export class DeclaredTasks {
       { method: 'conf', arguments: { with_defaults: false } },
     ]);
     const [registered = [], confs = []] = replies;
-    // Half of an answer would name a task without its route.
+    // Only workers that replied to both commands count. Otherwise a task would be listed without its route.
     const whole = registered.flatMap(({ nodename, answer }) => {
       const conf = confs.find((each) => each.nodename === nodename);
       return conf === undefined ? [] : [{ nodename, options: readDeclared(answer, conf.answer) }];
@@ -80,7 +82,8 @@ export class DeclaredTasks {
     const byApp = await this.#storeByApp(whole, apps);
     const live = merged(whole.map((each) => each.options));
     const ofApps = merged([...byApp.values()]);
-    // The apps have asked their routers, so their answers count before what the settings of other workers say.
+    // The pools' apps have consulted their routers, so their replies take precedence over the settings of other
+    // workers.
     const options = merged([JSON.parse(before ?? '{}') as DeclaredOptions, live, ofApps]);
     const text = JSON.stringify(options);
     if (text !== (before ?? '{}')) await answered(writeBounded(this.#client, [['SET', this.#keys.declared, text]]));
@@ -91,7 +94,7 @@ export class DeclaredTasks {
     return { ...answer, unanswered: { apps: missing, certain: new Set([...Object.keys(ofApps), ...undoubted]) } };
   }
 
-  /** Resolves to the latest answer of each wanted app that has given one. Answers of other apps are deleted. */
+  /** Resolves to the latest reply of each requested app that has one. Stored replies of other apps are deleted. */
   async #storeByApp(answers: readonly WorkerAnswer[], apps: PoolApps): Promise<ReadonlyMap<string, DeclaredOptions>> {
     const key = this.#keys.declaredByApps(apps.scope);
     const stored = new Map(Object.entries(await answered(this.#client.hgetall(key))));
@@ -110,7 +113,7 @@ export class DeclaredTasks {
   }
 }
 
-/** For each task the last answer counts. */
+/** Merges replies. For each task the last one wins. */
 function merged(answers: readonly DeclaredOptions[]): DeclaredOptions {
   return Object.fromEntries(answers.flatMap((each) => Object.entries(each)));
 }

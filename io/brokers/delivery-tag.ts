@@ -1,4 +1,10 @@
-/** The worker and queue of a claimed message, as its tag in a book names them (`redis/held-messages/take.lua`). */
+// Builds and parses the delivery tags of claimed messages: `arp:<podUID>.<n>:<queue>:<number>`. A tag names its worker
+// process, so that the messages of a dead worker can be found and requeued in order.
+
+/**
+ * The worker and queue of a claimed message, as its tag in the in-flight record names them
+ * (`redis/held-messages/take.lua`).
+ */
 export interface TagParts {
   readonly podUid: string;
   /** The number of the worker process in its pod. */
@@ -8,12 +14,12 @@ export interface TagParts {
   readonly number: number;
 }
 
-/** The beginning of a worker process' tags. The queue's name, `:` and a number follow. */
+/** The prefix of a worker process' tags. The queue's name, `:` and a number follow. */
 export function tagHead(incarnation: string): string {
   return `arp:${incarnation}:`;
 }
 
-/** The beginning of the tags of all worker processes of a pod. */
+/** The prefix of the tags of all worker processes of a pod. */
 export function podHead(podUid: string): string {
   return `arp:${podUid}.`;
 }

@@ -1,15 +1,18 @@
 import type { Suspicion } from '#core/celery/suspicion.ts';
 
-/** A message that a worker has claimed, with the tag by which it is released. */
+/**
+ * A message that a worker has claimed from a queue, with the delivery tag by which the worker acknowledges or requeues
+ * it.
+ */
 export interface Delivery {
   readonly tag: string;
   readonly queue: string;
   readonly text: string;
-  /** The message was withdrawn although it could not be found in its queue. The worker must not run it. */
+  /** Set if the message was withdrawn but could not be found in its queue at that time. The worker must not run it. */
   readonly isWithdrawn?: boolean;
-  /** The message has waited by key. With RabbitMQ, only Redis has it. */
+  /** Set if the message came from a per-key queue. With RabbitMQ, it then exists only in Redis. */
   readonly isLined?: boolean;
-  /** The line in which it has waited: equal for messages of one key. */
+  /** Names the per-key queue that the message came from. Equal for messages with the same key. */
   readonly line?: string;
   /** Set if the task may have killed a worker that also ran other tasks. */
   readonly suspicion?: Suspicion;

@@ -1,10 +1,15 @@
+// A timer for recurring work that computes its own next due time, such as releasing scheduled messages. The operator's
+// background jobs and the worker use it. Calls never overlap, and a failed call is retried after a second.
 import type { Timers } from '#core/base/timers.ts';
 
 const TRY_AGAIN_MS = 1_000;
 
 export interface DueTimerOptions {
   readonly timers: Pick<Timers, 'nowMs' | 'after'>;
-  /** Does what is due, such as moving messages to their queues. Resolves to the milliseconds until it has to be called again. */
+  /**
+   * Does the work that is due, such as moving messages to their queues. Resolves to the milliseconds until the next
+   * call is needed.
+   */
   readonly release: () => Promise<number>;
   readonly onError: (error: unknown) => void;
 }
@@ -22,7 +27,7 @@ export class DueTimer {
     this.#options = options;
   }
 
-  /** The next call comes after this time at the latest, unless the last one has just failed. */
+  /** Schedules the next call after at most `delayMs`, unless the last call has just failed. */
   within(delayMs: number): void {
     const atMs = Math.max(this.#options.timers.nowMs() + delayMs, this.#failedAtMs + TRY_AGAIN_MS);
     if (atMs >= this.#atMs) return;
@@ -30,7 +35,7 @@ export class DueTimer {
     this.#arm();
   }
 
-  /** Makes a call at once. If one is under way, or it was stopped, it does nothing. */
+  /** Makes a call immediately. Does nothing if a call is in progress or the timer was stopped. */
   now(): void {
     if (this.#isStopped || this.#running !== undefined) return;
     this.#atMs = Infinity;
@@ -40,7 +45,7 @@ export class DueTimer {
     });
   }
 
-  /** Resolves when the call that is under way has ended. */
+  /** Stops the timer. Resolves when the call in progress has ended. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#cancel?.();

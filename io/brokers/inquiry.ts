@@ -1,3 +1,5 @@
+// Queries the workers of a broker for the tasks that they hold, on Redis and on RabbitMQ. Shortly after a reconnect the
+// result is reported as inconclusive, because workers may not have reconnected yet.
 import { fail } from '#core/base/result.ts';
 import { inspectArguments, type InspectMethod } from '#core/celery/inspection.ts';
 import { takeCensus, type Answers, type Census } from './census.ts';
@@ -9,14 +11,15 @@ const SETTLE_MS = 35_000;
 export interface InquiryOptions {
   readonly questions: AsksWorkers;
   /**
-   * For this long after a (re)connect, no task counts as missing: workers may still be reconnecting. Default 35,000.
+   * The grace period after a (re)connect, in which no task counts as missing because workers may still be reconnecting.
+   * Default 35,000.
    */
   readonly settleMs?: number | undefined;
-  /** Why the account may not ask, if that is what an error says. */
+  /** If the error means that the account may not query workers, returns the reason. */
   readonly refusalIn: (error: unknown) => string | undefined;
 }
 
-/** Asks the workers of a broker which tasks they have. */
+/** Queries the workers of a broker for the tasks that they hold. */
 export class Inquiry {
   readonly #options: InquiryOptions;
   #connectedAtMs = Date.now();
@@ -25,7 +28,7 @@ export class Inquiry {
     this.#options = options;
   }
 
-  /** Call it when the connection was made, and made anew. */
+  /** Call it after each connect and reconnect. */
   noteConnected(): void {
     this.#connectedAtMs = Date.now();
   }
@@ -35,7 +38,7 @@ export class Inquiry {
     const askedAtMs = Date.now();
     try {
       const { holders, workers } = await takeCensus(ids, (methods, about) => this.#answers(methods, about));
-      // Negative if the connection was made anew during the questions.
+      // Negative if the broker reconnected during the query.
       const connectedMs = askedAtMs - this.#connectedAtMs;
       if (!workers.ok || holders.size === ids.size || connectedMs >= settleMs) return { holders, workers };
       const since = `the broker is connected for less than ${settleMs / 1_000} s`;

@@ -1,3 +1,5 @@
+// Decides how the in-flight messages of a dead or stopped worker are marked when they are requeued: as the cause of the
+// death, as suspects, or as unrelated. The Redis and in-memory brokers share these rules.
 import { msOf } from '#core/base/iso-date.ts';
 import { entries } from '#core/base/json-span.ts';
 import type { Loss } from '#core/celery/redelivery.ts';
@@ -6,8 +8,8 @@ import { suspicionOf } from '#core/celery/suspicion.ts';
 import type { WorkerEnd } from './broker.ts';
 
 /**
- * What the end of a worker means for its tasks. If it died with a single task, that task killed it. If it died with
- * several, each may be the reason.
+ * What the end of a worker means for its tasks. If it died while running a single task, that task killed it. If it ran
+ * several, each is a suspect.
  */
 export function lossOf(end: WorkerEnd, incarnation: string, tasks: number): Loss {
   if (end === 'Stopped' || tasks === 0) return { isDeath: false, worker: incarnation };
@@ -15,7 +17,7 @@ export function lossOf(end: WorkerEnd, incarnation: string, tasks: number): Loss
 }
 
 /**
- * Whether the task of a claimed message had begun when its worker last reported, that is, whether no eta delayed it.
+ * Whether the task of a claimed message had started when its worker last reported, that is, whether no eta delayed it.
  */
 export function wasBegun(text: string, lastHeardMs: number): boolean {
   const eta = decodeString(entries(entries(text)?.get('headers') ?? '')?.get('eta'));

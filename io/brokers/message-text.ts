@@ -1,3 +1,5 @@
+// Reads single fields, such as the id, eta and priority, from the JSON text of a Celery message. Most use a regular
+// expression, so that scanning a queue need not parse every message.
 import type { JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { decodeString } from '#core/celery/signature.ts';
@@ -19,7 +21,7 @@ export function messageId(text: string): string | undefined {
 
 const stepId = new RegExp(String.raw`"${stepIdHeader}":\s*(\["[^"]*",\s*"(?:[^"\\]|\\.)*"\])`);
 
-/** The id by which the engine knows a message. It differs from the message's id if a Celery client gave that one. */
+/** The encoded id, by which the engine knows a message. It differs from the message's id if that is a client id. */
 export function messageStepId(text: string): string | undefined {
   const id = messageId(text);
   return id === undefined ? undefined : stepIdIn(stepId.exec(text)?.[1] as JsonText | undefined, id);
@@ -28,8 +30,8 @@ export function messageStepId(text: string): string | undefined {
 const retriesHeader = /"retries":\s*(\d+)/;
 
 /**
- * What two copies of a message have in common, and a task's next retry has not: the id and the number of retries.
- * Undefined for messages of protocol 1, which have no such headers.
+ * Identifies an attempt by id and number of retries, which copies of a message share and the task's next retry does
+ * not. Undefined for messages of protocol 1, which have no such headers.
  */
 export function attemptKey(text: string): string | undefined {
   const id = idHeader.exec(text)?.[1];

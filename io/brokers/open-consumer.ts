@@ -1,3 +1,4 @@
+// Connects a worker process to its broker. It chooses the Redis or the RabbitMQ consumer from the settings.
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { CeleryEvent } from '#core/celery/event.ts';
 import type { ReadAgain } from '../refused-account.ts';
@@ -9,13 +10,13 @@ import { openRedisConsumer, type RedisConsumerOptions } from './redis/redis-cons
 import { RedisEvents } from './redis/redis-events.ts';
 
 export interface ConsumerSettings extends Omit<RedisConsumerOptions, 'courier'> {
-  /** The RabbitMQ that carries the messages. Absent when the Redis itself does. */
+  /** The address of the RabbitMQ broker. Absent when Redis is the broker. */
   readonly amqp: AmqpAddress | undefined;
   readonly ca: string | undefined;
   readonly readAgain?: ReadAgain<AmqpAddress>;
-  /** The name of the connection, for administrators of the server. */
+  /** The name of the connection, as administrators of the server see it. */
   readonly name: string;
-  /** The prefix of the results. */
+  /** The key prefix of the results. */
   readonly resultPrefix: string;
   readonly onError: (message: string) => void;
 }
@@ -23,14 +24,16 @@ export interface ConsumerSettings extends Omit<RedisConsumerOptions, 'courier'> 
 /** The broker of a connection as one worker process uses it. */
 export interface WorkerBroker {
   readonly consumer: Consumer;
-  /** Of messages that Redis does not record for this worker any more, those that others have now. */
+  /**
+   * Given tags that Redis no longer records for this worker, returns those whose messages other workers may now have.
+   */
   readonly findLost: (tags: readonly string[]) => Promise<readonly string[]>;
   readonly publishEvents: (events: readonly CeleryEvent[]) => Promise<number>;
-  /** Resolves when the broker has heard which messages are done. */
+  /** Resolves when the broker has received all acknowledgements. */
   readonly close: () => Promise<void>;
 }
 
-/** Opens the broker that the settings name. From then on all earlier processes of this pod count as gone. */
+/** Opens the broker that the settings name. From then on all earlier worker processes of this pod count as dead. */
 export async function openConsumer(settings: ConsumerSettings): Promise<WorkerBroker> {
   const { amqp, client, db, prefix } = settings;
   if (amqp !== undefined) return openOnRabbit({ ...settings, amqp });

@@ -1,3 +1,5 @@
+// Connects the operator to the broker of a connection. This is the only code that chooses between the Redis and the
+// RabbitMQ implementation for the operator.
 import { ok, type Result } from '#core/base/result.ts';
 import type { Connection } from '#core/connection/connection.ts';
 import type { ServerFailure } from '../server-failure.ts';
@@ -14,8 +16,8 @@ export interface OpenBroker {
 }
 
 /**
- * Opens the broker that the settings name. Only this function chooses an implementation for the operator. `redis` is the
- * Redis that is the broker or keeps its books.
+ * Opens the broker that the settings name. `redis` is the Redis that is the broker, or that stores the in-flight
+ * records for RabbitMQ.
  */
 export async function openOperatorBroker(
   {

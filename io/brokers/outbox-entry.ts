@@ -1,12 +1,14 @@
+// Encodes and decodes the entries of a run's outbox. When the broker is not the run's own Redis, the run records its
+// messages there first, and the operator publishes them afterwards.
 import type { Destination } from '#core/workflow/state/destination.ts';
 
-/** A message that the store of its run keeps until the operator has sent it. */
+/** A message that stays in its run's outbox until the operator has published it. */
 export interface OutboxEntry {
   readonly destination: Destination | StoredAddress;
   readonly message: string;
 }
 
-/** The position of a queue in Redis, which version 0.1.0 stored instead of a destination. */
+/** The Redis keys of a queue and its wake-up list, which version 0.1.0 stored instead of a destination. */
 export interface StoredAddress {
   readonly list: string;
   readonly bell: string;

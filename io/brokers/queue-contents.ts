@@ -1,16 +1,18 @@
+// Interfaces for listing, counting and deleting the messages of one queue: waiting, parked and scheduled messages, and
+// dead letters. The data API serves them to kubectl.
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import type { KeyCounts } from '#core/queue-contents/waiting/busiest-keys.ts';
 import type { KeyCycle } from '#core/resources/queue-contents/parked.ts';
 import type { SearchOrder, SearchPlace, WaitingSearch } from './waiting-search.ts';
 
-/** What lies in one queue, for people who look at it or clear it. Methods throw `BrokerUnavailable` and nothing else. */
+/** The messages of one queue. Methods throw `BrokerUnavailable` and nothing else. */
 export interface QueueContents {
   readonly waiting: WaitingMessages;
   readonly parked: ParkedMessages;
   readonly dead: DeadLetterEntries;
 }
 
-/** Entries of a queue in a fixed order: the most urgent first, and of these the oldest. */
+/** Entries of a queue in a fixed order: by priority, then oldest first. */
 export interface QueueEntries {
   count(): Promise<number>;
   /** Skips the first `start` entries, and ends at position `last` at the latest. Default: all entries. */
@@ -36,24 +38,24 @@ export interface RemovableEntry extends PlacedEntry {
 }
 
 /**
- * `count` and `purge` cover all waiting messages. `search` does so only with `BrokerTraits.canListWaiting`. With every
- * broker it begins with the parked messages, and ends with those in the schedule, which `count` leaves out.
+ * `count` and `purge` cover all waiting messages. `search` does so only with `BrokerTraits.canListWaiting`. On every
+ * broker it starts with the parked messages, and ends with the scheduled ones, which `count` leaves out.
  */
 export interface WaitingMessages {
   count(): Promise<number>;
   search(order: SearchOrder, from?: SearchPlace): WaitingSearch;
   countScheduled(): Promise<number>;
-  /** The messages in the schedule that are due first. */
+  /** Returns the scheduled messages that are due first. */
   readScheduled(most: number): Promise<readonly ListEntry[]>;
   /** Drops all waiting and scheduled messages. Claimed messages and dead letters stay. */
   purge(): Promise<void>;
 }
 
-/** The waiting messages that are sorted by key. */
+/** The messages that wait in the per-key queues of a keyed queue. */
 export interface ParkedMessages {
-  /** Undefined if the queue has no rules by key, and nothing is left of former ones. */
+  /** Undefined if the queue has no key rules, and no state remains from earlier ones. */
   count(): Promise<ParkedCount | undefined>;
-  /** Reads in portions, and not beyond some 50,000 keys. */
+  /** Counts the messages by key. Reads in batches, and stops at about 50,000 keys. */
   keys(): Promise<KeyCounts>;
   /** A few running tasks that block their own descendants. The search is bounded, and may miss some. */
   cycles(): Promise<readonly KeyCycle[]>;
@@ -61,32 +63,32 @@ export interface ParkedMessages {
 
 export interface ParkedCount {
   readonly parked: number;
-  /** Since the queue got its rules. */
+  /** How many duplicates were merged since the queue got its rules. */
   readonly merged: number;
-  /** Whether they have the size of `maxParked`, which only RabbitMQ heeds. */
+  /** Whether the parked messages have reached `maxParked`, which is enforced only with RabbitMQ. */
   readonly isFull: boolean;
 }
 
 export interface DeadLetterEntries extends QueueEntries {
   /**
-   * Removes a letter and sends its message to the queue again. `priority` is the one in the message. Resolves to whether
-   * the letter was still there.
+   * Removes a dead letter and sends its message to the queue again. `priority` is the one in the message. Resolves to
+   * whether the dead letter was still there.
    */
   sendAgain(mark: string, priority: number): Promise<boolean>;
-  /** Drops the letters that are not to be kept, and resolves to their number. */
+  /** Deletes the dead letters that exceed the retention, and resolves to their number. */
   dropOld(kept: KeptLetters): Promise<number>;
 }
 
 export interface KeptLetters {
   readonly most: number;
-  /** Letters that died before are dropped. Undefined to keep them however old they are. */
+  /** Dead letters from before this time are deleted. Undefined for no age limit. */
   readonly sinceMs: number | undefined;
 }
 
-/** Queues in which tasks wait. */
+/** The queues with waiting tasks that a scan of the broker has found. */
 export interface OtherQueues {
   readonly queues: readonly { readonly name: string; readonly waiting: number }[];
-  /** Why there may be more. */
+  /** Why the list may be incomplete. */
   readonly unseen?: string;
   /** Set if the reason is that the account may not call SCAN. */
   readonly isScanDenied?: true;

@@ -1,11 +1,14 @@
--- The rules of core/traffic/traffic-rules.ts, for the scripts that take messages. `key` is the hash of the rules
--- (`rulesText`). The places of tasks at workers are in a sorted set for each queue. A place counts while its message is
--- recorded as taken, so no crash leaves a place occupied.
+-- Enforces a queue's traffic rules inside Redis: pause, concurrency limit and rate limit
+-- (`core/traffic/traffic-rules.ts`). The scripts that claim messages include this file. `key` is the hash of the rules
+-- (`rulesText`).
+--
+-- The permits (`places`) of a queue's in-flight tasks are in a sorted set. A permit is in use only while its message is
+-- in an in-flight record (`book`), so a crash cannot leak one.
 
--- How soon to look again at a queue that is paused or full. Who ends a task takes the next one without looking.
+-- How soon a worker polls a paused or full queue again. A worker that ends a task claims the next one without waiting.
 local PAUSED_MS, FULL_MS = 1000, 250
--- How many places of a full queue are checked at a time, those first that were not checked for longest. To check
--- thousands whenever a task ends would keep the server busy.
+-- How many permits of a full queue one call checks, the least recently checked first. Checking thousands whenever a
+-- task ends would overload the server.
 local CHECKED_PLACES = 200
 -- Long enough to outlive any rule that is in use.
 local RULES_KEPT_SECONDS = 7 * 86400
@@ -16,7 +19,7 @@ local function countPlaces(places, most, time)
   local checked = {}
   for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
     local book, tag = string.match(place, '^([^\n]*)\n(.*)')
-    -- With a mark, a Celery worker alone has the message, no longer RabbitMQ.
+    -- A tag that ends in `!` means that only a Celery worker has the message, and RabbitMQ no longer does.
     if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
       redis.call('ZREM', places, place)
       count = count - 1
@@ -25,7 +28,7 @@ local function countPlaces(places, most, time)
       checked[#checked + 1] = place
     end
   end
-  -- A full Redis may refuse this. The same places are then checked again.
+  -- A full Redis may refuse this. The same permits are then checked again.
   if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', places, unpack(checked)) end
   return count
 end
@@ -36,7 +39,7 @@ local function nextStart(key, queue, every, time)
   return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * every), now
 end
 
--- How many tasks may be taken from the queue now, and after how many milliseconds to look again if none.
+-- Returns how many tasks may be claimed from the queue now, and if none, the milliseconds until the next poll.
 local function startsOf(key, queue, time)
   local rule = redis.call('HGET', key, queue)
   if not rule then return math.huge, 0 end
@@ -60,12 +63,12 @@ local function startsOf(key, queue, time)
   return starts, waitMs
 end
 
--- Counts taken messages, so that an operator can say how fast a queue is. Older workers do not count.
+-- Counts claimed messages, so that the operator can report a queue's throughput. Older workers do not count theirs.
 local function countTaken(key, queue, count)
   redis.call('HINCRBY', key .. ':taken', queue, count)
 end
 
--- Notes the messages that were taken, by their tags in the hash `book`.
+-- Records permits and rate usage for claimed messages, given their tags in the in-flight record `book`.
 local function noteStarts(key, queue, time, book, tags)
   local rule = redis.call('HGET', key, queue)
   if not rule or #tags == 0 then return end

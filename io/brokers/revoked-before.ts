@@ -1,13 +1,14 @@
+// Queries the workers of a broker for the task ids that they know to be revoked (`celery inspect revoked`). That is how
+// the operator learns of revokes that were sent while it was not subscribed.
 import { BrokerUnavailable } from './broker.ts';
 import type { AsksWorkers } from './worker-replies.ts';
 
-/** Each question waits two seconds for its answers. */
+/** Each query waits two seconds for its replies. */
 const mostQuestions = 15;
 
 /**
- * Calls `revoked` with the ids that the workers of a broker know to be revoked, each id once. A busy worker may be the
- * only one that knows, so they are asked until all answer or `signal` aborts, for half a minute at most. Throws
- * `BrokerUnavailable`.
+ * Calls `revoked` with the ids, each id once. A busy worker may be the only one that knows of a revoke, so the query is
+ * repeated until all workers reply or `signal` aborts, for half a minute at most. Throws `BrokerUnavailable`.
  */
 export async function revokedBefore(
   questions: AsksWorkers,

@@ -1,3 +1,5 @@
+// The interfaces of the schedule, where messages wait in Redis for their countdown or eta without occupying a worker.
+// Workers store such messages there, and both workers and the operator release them to their queues when they are due.
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { Delivery } from './delivery.ts';
 
@@ -6,37 +8,40 @@ export interface EarlyMessage {
   readonly delivery: Delivery;
   readonly id: string;
   readonly retries: number;
-  /** As the sender wrote it. */
+  /** The eta as the sender wrote it. */
   readonly eta: string;
-  /** The time until the eta by the worker's clock. So the clock of the broker need not agree with it. */
+  /** The time until the eta by the worker's clock, so that the broker's clock need not agree with it. */
   readonly delayMs: number;
 }
 
 /**
- * `Stored`: the worker no longer has the message. `Revoked`: the worker has to end its task as revoked. `Off`: the queue
- * has no schedule, so the worker keeps the message until it is due.
+ * `Stored`: the worker no longer holds the message. `Revoked`: the worker must end its task as revoked. `Off`: the
+ * queue's schedule is disabled, so the worker holds the message until it is due.
  */
 export type StoreVerdict = 'Stored' | 'Revoked' | 'Off';
 
-/** Where messages wait for their eta, as a worker uses it. Methods throw `BrokerUnavailable` and nothing else. */
+/** The schedule as a worker uses it. Methods throw `BrokerUnavailable` and nothing else. */
 export interface WorkerSchedule {
   /** Moves claimed messages into the schedule. May be repeated after an error. */
   store(messages: readonly EarlyMessage[]): Promise<readonly StoreVerdict[]>;
   /**
-   * Moves some due messages to the back of these queues. Resolves to the milliseconds until the next one is due: 0 if
-   * more are due now, `Infinity` if there is none.
+   * Moves a batch of due messages to the back of these queues. Resolves to the milliseconds until the next one is due:
+   * 0 if more are due now, `Infinity` if there is none.
    */
   release(queues: readonly string[]): Promise<number>;
-  /** Stores a revoke, and makes scheduled and parked messages with these ids due at once, for a worker to discard them. */
+  /**
+   * Stores a revoke, and makes scheduled and parked messages with these ids due immediately, for a worker to discard
+   * them.
+   */
   revoke(ids: readonly string[]): Promise<void>;
   /**
-   * The texts of the first messages of these queues. Of the workers that ask at about the same time only one gets those
-   * of a queue, so a client that asks all workers sees each message once.
+   * The texts of the first scheduled messages of these queues. Of the workers that call at about the same time only one
+   * gets those of a queue, so a client that queries all workers sees each message once.
    */
   listFor(nodename: string, queues: readonly string[]): Promise<readonly string[]>;
 }
 
-/** The same schedule, which calls `stored` with the tags of the messages that the worker no longer has. */
+/** Wraps a schedule so that it calls `onStored` with the tags of the messages that the worker no longer holds. */
 export function afterStoring(schedule: WorkerSchedule, stored: (tags: readonly string[]) => void): WorkerSchedule {
   return {
     store: async (messages) => {
@@ -50,12 +55,12 @@ export function afterStoring(schedule: WorkerSchedule, stored: (tags: readonly s
   };
 }
 
-/** One sample of a queue ends after so many messages, or after about so many bytes. */
+/** The maximum number of messages in one sample of a queue, and its approximate maximum size. */
 export const sampleLimits = { messages: 100, bytes: 2 * 1024 * 1024 } as const;
 
 /**
- * `Idle`: no message of the queue is parked, at a worker or waiting. `Active`: all its messages are parked or at workers.
- * `Backlog`: others may wait. Messages in the schedule do not count.
+ * `Idle`: no message of the queue is parked, in flight or waiting. `Active`: all its messages are parked or in flight.
+ * `Backlog`: other messages may be waiting. Scheduled messages do not count.
  */
 export type QueueActivity = 'Idle' | 'Active' | 'Backlog';
 
@@ -65,15 +70,19 @@ export interface OperatorSchedule {
   releaseAll(): Promise<number>;
   /** The header `eta` of some messages that wait in a queue, or `''` for one without. The messages stay in the queue. */
   sampleEtas(queue: string): Promise<readonly string[]>;
-  /** When the next thousand messages of a queue are due, as far as that is within this time. */
+  /** The due times of up to a thousand of a queue's next messages, as far as they are within `withinMs`. */
   upcoming(queue: string, withinMs: number): Promise<UpcomingMessages>;
-  /** While the schedule of a queue is off, it takes no messages, and all that it has count as due. */
+  /** While the schedule of a queue is disabled, it accepts no messages, and all that it has count as due. */
   turn(queue: string, isOn: boolean): Promise<void>;
-  /** Calls `heard` with each revoke, of any kind, that is sent to all workers. Returns a function that ends this. */
+  /**
+   * Calls `onRevoke` with each revoke, of any kind, that is sent to all workers. Returns a function that unsubscribes.
+   */
   hearRevokes(heard: (request: ControlRequest) => void): () => void;
-  /** Stores such a revoke. Scheduled and parked messages with its ids go to a worker at once, which discards them. */
+  /**
+   * Stores such a revoke. Scheduled and parked messages with its ids go to a worker immediately, which discards them.
+   */
   storeRevoke(request: ControlRequest): Promise<void>;
-  /** Ends revokes that have done their work. */
+  /** Expires the revokes that are no longer needed. */
   expireRevokes(activityByQueue: ReadonlyMap<string, QueueActivity>): Promise<'NoneLeft' | 'Done' | 'Unfinished'>;
 }
 
@@ -84,10 +93,10 @@ export interface UpcomingMessages {
 }
 
 export interface ScheduleReading {
-  /** The number of messages, by queue. Queues without any are missing. */
+  /** The number of scheduled messages, by queue. Queues without any are missing. */
   readonly counts: ReadonlyMap<string, number>;
-  /** The queues whose schedule is off, of those that were asked for. */
+  /** The requested queues whose schedule is disabled. */
   readonly off: ReadonlySet<string>;
-  /** When the next message of any queue is due. `Infinity` if there is none. */
+  /** The time until the next message of any queue is due. `Infinity` if there is none. */
   readonly nextInMs: number;
 }

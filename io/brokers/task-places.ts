@@ -1,20 +1,22 @@
+// Types for a worker that receives a task that it has not registered, for example during a rollout. It reports the task
+// through the broker, and the operator replies whether another worker of the queue has it.
 import type { TaskPlace } from '#core/routing/where-known.ts';
 
-/** A task that a worker has taken from a queue but does not know. */
+/** A task that a worker has claimed from a queue but has not registered. */
 export interface UnknownTask {
   readonly queue: string;
   readonly task: string;
   readonly podUid: string;
 }
 
-/** The state of a question about an unknown task. Times are the server's, in milliseconds. */
+/** The state of a report of an unknown task. Times are the server's, in milliseconds. */
 export interface PlaceAnswer {
   readonly askedAtMs: number;
-  /** The latest answer. `atMs`: the time of the latest question that it considers. */
+  /** The latest reply. `atMs` is the time of the latest report that it considers. */
   readonly known?: { readonly place: TaskPlace; readonly atMs: number };
 }
 
-/** The operator's answer about a task of a queue. It considers all questions up to `atMs`. */
+/** The operator's reply about a task of a queue. It considers all reports up to `atMs`. */
 export interface TaskAnswer {
   readonly queue: string;
   readonly task: string;
@@ -22,8 +24,8 @@ export interface TaskAnswer {
   readonly atMs: number;
 }
 
-/** Asks the operator, which knows all workers of a queue, where else a task may be known. */
+/** Queries the operator, which knows all workers of a queue, for where else a task may be registered. */
 export type AskWhereKnown = (asked: Pick<UnknownTask, 'queue' | 'task'>) => Promise<PlaceAnswer>;
 
-/** Answers workers' questions about unknown tasks. */
+/** Stores the operator's replies to workers' reports of unknown tasks. */
 export type AnswerWhereKnown = (answers: readonly TaskAnswer[]) => Promise<void>;

@@ -1,16 +1,21 @@
+// The interface for a resumable search through the waiting messages of a queue, by task name or id, which can also
+// delete what it finds. The data API uses it to list and delete waiting tasks.
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import type { NameCount, NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import type { ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
 
 export interface SearchOrder {
-  /** `mark` is empty without `withMarks`. The name and the id are empty if the message does not say them. */
+  /**
+   * `mark`, the message's fingerprint, is empty without `withMarks`. The name and the id are empty if the message lacks
+   * them.
+   */
   readonly matches: (message: { readonly task: string; readonly id: string; readonly mark: string }) => boolean;
   readonly withMarks?: boolean;
-  /** Whether what is found leaves the queue. */
+  /** Whether the matching messages are removed from the queue. */
   readonly drops?: boolean;
 }
 
-/** How far a search has come, as JSON. A later search can go on from there. */
+/** How far a search has come, as JSON. A later search can resume from there. */
 export interface SearchPlace {
   readonly stage: number;
   readonly done: readonly string[];
@@ -26,7 +31,7 @@ export interface FoundMessage {
   /** Counts from 1, at the moment at which the message was read. */
   readonly position: number;
   readonly isScheduled: boolean;
-  /** The commonest names before it. None for a scheduled or a parked message. */
+  /** The most common task names ahead of it. Empty for a scheduled or a parked message. */
   readonly ahead: readonly NameCount[];
   readonly parked?: ParkedFacts;
 }
@@ -34,28 +39,31 @@ export interface FoundMessage {
 export interface SearchStep {
   readonly found: readonly FoundMessage[];
   readonly looked: number;
-  /** How many were not dropped: a chord may wait for them, and only a worker can read their bodies. */
+  /** How many matches were not dropped, because a chord may wait for them and only a worker can read their bodies. */
   readonly stayed: number;
-  /** Has the messages of `found`, if they were dropped. */
+  /** Contains the messages of `found`, if they were dropped. */
   readonly drop?: Drop;
 }
 
 /**
- * A search among the waiting messages of a queue, in the order in which workers take them, and then among the scheduled
- * ones. It finds each message that waits all the while, and may find one twice. It never takes a message to look at it.
+ * Searches a queue's waiting messages in the order in which workers claim them, and then the scheduled ones. It finds
+ * each message that waits throughout the search, and may find one twice. It never claims a message to read it.
  */
 export interface WaitingSearch {
-  /** One short step, which finds at most `room` messages. Undefined when all was seen. Throws `BrokerUnavailable`. */
+  /**
+   * Runs one short step, which finds at most `maxMessages` messages. Undefined when the search is complete. Throws
+   * `BrokerUnavailable`.
+   */
   next(room: number): Promise<SearchStep | undefined>;
   readonly place: SearchPlace;
-  /** The names of the messages that were seen, without scheduled ones. */
+  /** The task names of the messages seen so far, without scheduled ones. */
   readonly names: NameCounts;
 }
 
-/** Messages that have left their queue, and that the broker keeps until their ends are stored. */
+/** Messages that were deleted from their queue, and that the broker retains until their outcomes are stored. */
 export interface Drop {
   readonly queue: string;
-  /** Of a very long message only the headers are kept. */
+  /** Of a very large message only the headers are retained. */
   texts(): Promise<readonly string[]>;
   forget(): Promise<void>;
 }

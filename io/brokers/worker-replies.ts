@@ -1,6 +1,8 @@
+// The interface for sending Celery's remote control commands, such as `active` or `registered`, to all workers of a
+// broker and collecting their replies. It is implemented for Redis and for RabbitMQ.
 import type { ControlReply, ControlRequest } from '#core/celery/control-message.ts';
 
-/** The replies to each question, in the order of the questions. `heard`: how many workers received them. */
+/** The replies to each command, in the order of the commands. `heard` is the number of workers that received them. */
 export interface WorkerReplies {
   readonly heard: number;
   readonly replies: readonly (readonly ControlReply[])[];
@@ -8,8 +10,11 @@ export interface WorkerReplies {
 
 export type WorkerQuestion = Pick<ControlRequest, 'method' | 'arguments'>;
 
-/** Asks all workers of a broker through Celery's remote control. */
+/** Queries all workers of a broker. */
 export interface AsksWorkers {
-  /** Waits until each worker that received the questions has answered all, or for two seconds. Throws `BrokerUnavailable`. */
+  /**
+   * Waits until each worker that received the commands has replied to all, or for two seconds. Throws
+   * `BrokerUnavailable`.
+   */
   ask(questions: readonly WorkerQuestion[]): Promise<WorkerReplies>;
 }

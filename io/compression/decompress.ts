@@ -1,3 +1,4 @@
+// Decompresses message bodies and results in each format that Celery's kombu library supports.
 import { brotliDecompressSync, unzipSync, zstdDecompressSync } from 'node:zlib';
 import { unbzip2 } from './unbzip2.ts';
 import { unxz } from './unxz.ts';

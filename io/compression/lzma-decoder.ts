@@ -1,18 +1,22 @@
+// The LZMA decoder behind `unxz.ts`, which reads messages that Celery compressed with lzma. It decodes literals and
+// matches from the bits that `range-decoder.ts` supplies.
 import { evenOdds, RangeDecoder, type Odds } from './range-decoder.ts';
 
-/** How many low bits of the place, and high bits of the byte before, decide which odds hold. */
+/**
+ * The specification's lc, lp and pb: how many high bits of the previous byte, and low bits of the position, select the
+ * probabilities.
+ */
 export interface LzmaProperties {
   readonly literalContext: number;
   readonly literalPlace: number;
   readonly place: number;
 }
 
-/** The shortest copy. */
 const shortest = 2;
-/** Odds for literals, for each context. */
+/** Number of probabilities for literals in each context. */
 const literalOdds = 0x300;
 
-/** Reads the length of a copy. */
+/** Decodes the length of a match. */
 class LengthDecoder {
   readonly #choices = evenOdds(2);
   readonly #low = evenOdds(16 << 3);
@@ -26,7 +30,7 @@ class LengthDecoder {
   }
 }
 
-/** All odds that one reset of the decoder's state makes even again. */
+/** The adaptive probabilities and state of the decoder. A state reset replaces them all. */
 class Model {
   readonly isCopy = evenOdds(12 << 4);
   readonly isRepeat = evenOdds(12);
@@ -40,9 +44,9 @@ class Model {
   readonly lengths = new LengthDecoder();
   readonly repeatedLengths = new LengthDecoder();
   readonly literals: Odds;
-  /** What the last few symbols were, from 0 to 11. Below 7, the last one was a literal. */
+  /** Encodes the kinds of the last few symbols, from 0 to 11. Below 7, the last one was a literal. */
   state = 0;
-  /** The last four distances, the newest first. 0 is the byte before. */
+  /** The last four match distances, newest first. 0 means the previous byte. */
   distances: readonly [number, number, number, number] = [0, 0, 0, 0];
 
   constructor({ literalContext, literalPlace }: LzmaProperties) {
@@ -50,10 +54,7 @@ class Model {
   }
 }
 
-/**
- * Decompresses LZMA into one buffer, which is also the dictionary. The names of the specification: literals are bytes,
- * copies are matches.
- */
+/** Decompresses LZMA into one buffer, which also serves as the dictionary. */
 export class LzmaDecoder {
   readonly #range: RangeDecoder;
   readonly #output: Uint8Array;
@@ -71,14 +72,14 @@ export class LzmaDecoder {
     this.#dictionaryStart = this.#at;
   }
 
-  /** Forgets what was learned. Without `properties`, the last ones stay. */
+  /** Resets the probabilities and the state. Without `properties`, the previous ones stay. */
   resetState(properties = this.#properties): void {
     if (properties === undefined) throw new RangeError('the compressed data does not begin with its properties');
     this.#properties = properties;
     this.#model = new Model(properties);
   }
 
-  /** Takes over bytes that are not compressed. */
+  /** Appends uncompressed bytes to the output. */
   store(bytes: Uint8Array): void {
     this.#output.set(bytes, this.#at);
     this.#at += bytes.length;
@@ -109,7 +110,7 @@ export class LzmaDecoder {
     model.state = model.state < 4 ? 0 : model.state - (model.state < 10 ? 3 : 6);
   }
 
-  /** A literal after a copy. It differs from the byte with which the copy would have gone on. */
+  /** Decodes a literal that follows a match. It differs from the byte with which the match would have continued. */
   #unlike({ literals, distances }: Model, from: number): number {
     let expected = this.#output[this.#at - distances[0] - 1] as number;
     let still = 0x100;
@@ -124,7 +125,7 @@ export class LzmaDecoder {
     return node - 0x100;
   }
 
-  /** Reads the length of a copy. Its distance is then the newest of the model. */
+  /** Decodes the length of a match, and puts its distance first in `model.distances`. */
   #lengthOf(model: Model, place: number): number {
     const range = this.#range;
     const wasLiteral = model.state < 7;
@@ -145,7 +146,7 @@ export class LzmaDecoder {
     return model.repeatedLengths.read(range, place);
   }
 
-  /** Puts one of the older distances first. */
+  /** Moves one of the older distances to the front. */
   #older({ distances, isThird, isFourth, state }: Model): Model['distances'] {
     const [first, second, third, fourth] = distances;
     if (this.#range.bit(isThird, state) === 0) return [second, first, third, fourth];
@@ -166,7 +167,7 @@ export class LzmaDecoder {
   #copy({ distances }: Model, length: number, end: number): void {
     const from = this.#at - distances[0] - 1;
     if (from < this.#dictionaryStart || this.#at + length > end) throw new RangeError('the compressed data is broken');
-    // Byte by byte, because a copy may overlap itself.
+    // Byte by byte, because a match may overlap its own output.
     for (let index = 0; index < length; index += 1)
       this.#output[this.#at + index] = this.#output[from + index] as number;
     this.#at += length;

@@ -1,3 +1,6 @@
+// Packs a canvas that a Celery client sent into `spec.celeryCanvas` of its Workflow (deflate, then base64), and unpacks
+// it. A canvas that is too large or has hidden arguments is offloaded to Redis, and the field then holds its SHA-256 as
+// a reference.
 import { createHash, randomUUID } from 'node:crypto';
 import { inflateRawSync } from 'node:zlib';
 import { isParseable } from '#core/base/count-values.ts';
@@ -11,10 +14,13 @@ import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { deflate } from './deflate.ts';
 
 const apartPrefix = 'sha256:';
-/** Stands after a reference before its outline, and after a packed canvas before its salt. Base64 has none. */
+/** Separates a reference from its outline, and a packed canvas from its salt. It does not occur in base64. */
 const separator = ' ';
 
-/** A sent canvas as `spec.celeryCanvas` holds it, and its size unpacked. Undefined if it is too long to be read again. */
+/**
+ * Packs a canvas for `spec.celeryCanvas`, and returns its unpacked size too. Undefined if it is too large to be read
+ * back.
+ */
 export function packCanvas(canvas: Canvas): { readonly packed: string; readonly bytes: number } | undefined {
   const text = encodeSentCanvas(canvas);
   const bytes = Buffer.byteLength(text);
@@ -23,22 +29,24 @@ export function packCanvas(canvas: Canvas): { readonly packed: string; readonly 
 }
 
 /**
- * What `spec.celeryCanvas` holds in place of a packed canvas that is kept apart from its Workflow. `outline` is the same
- * canvas, packed without its hidden arguments.
+ * Returns what `spec.celeryCanvas` holds in place of an offloaded canvas. `outline` is the same canvas, packed without
+ * its hidden arguments.
  */
 export function referenceTo(packed: string, outline?: string): string {
   const reference = apartPrefix + createHash('sha256').update(packed).digest('hex');
   return outline === undefined ? reference : reference + separator + outline;
 }
 
-/** A packed canvas whose reference does not let a viewer check guesses of a hidden password. */
+/**
+ * Salts a packed canvas, so that a reader of the Workflow cannot test guesses of a hidden password against the hash.
+ */
 export function salted(packed: string): string {
   return packed + separator + randomUUID();
 }
 
 /**
- * The spec with its outline as its canvas, if it has one. That has all steps and ids, and needs no Redis. It is for
- * looking at a run, and must never run.
+ * Returns the spec with its outline, if any, in place of the reference. An outline has all steps and ids, and needs no
+ * Redis. It is only for displaying a run, and must never be executed.
  */
 export function outlinedSpec(spec: unknown): unknown {
   const { celeryCanvas = '' } = (spec ?? {}) as WorkflowSpec;
@@ -50,7 +58,10 @@ export function isReference(celeryCanvas: unknown): boolean {
   return typeof celeryCanvas === 'string' && celeryCanvas.startsWith(apartPrefix);
 }
 
-/** What a Workflow runs: the canvas that its client sent, or else its spec. The error is about `spec.celeryCanvas`. */
+/**
+ * Returns the canvas that a Workflow runs: the one that its client sent, or else its spec. The error is about
+ * `spec.celeryCanvas`.
+ */
 export function canvasOfSpec(spec: WorkflowSpec, apart?: string): Result<Canvas, string> {
   const { celeryCanvas } = spec;
   if (celeryCanvas === undefined) return ok(normalise(spec));
@@ -64,14 +75,14 @@ export function canvasOfSpec(spec: WorkflowSpec, apart?: string): Result<Canvas,
   return fail(`${found.error}; remove this field to run what the spec shows, without the headers that the client sent`);
 }
 
-/** The canvas of a run that the operator has stored itself. Throws for a damaged text. */
+/** Unpacks a canvas that the operator has stored itself. Throws if the text is corrupt. */
 export function sentCanvasIn(packed: string): Canvas {
   const decoded = decodeSentCanvas(unpacked(packed));
   if (!decoded.ok) throw new Error(`the canvas ${decoded.error}`);
   return decoded.value;
 }
 
-/** Empty for a damaged text. */
+/** Returns '' if the text is corrupt. */
 function unpacked(text: string): string {
   const [packed = ''] = text.split(separator, 1);
   try {

@@ -1,7 +1,9 @@
-/** The probabilities of some bits. Each changes with every bit that is read by it. */
+// The range decoder (arithmetic decoding) with which `lzma-decoder.ts` reads bits from LZMA data.
+
+/** Adaptive bit probabilities. Each is updated by every bit that is decoded with it. */
 export type Odds = Uint16Array;
 
-/** 11 bits stand for a probability. At first, a bit is 0 as often as 1. */
+/** A probability has 11 bits. Initially, 0 and 1 are equally likely. */
 const even = 1_024;
 
 export function evenOdds(count: number): Odds {
@@ -19,7 +21,7 @@ export class RangeDecoder {
     this.#bytes = bytes;
   }
 
-  /** Begins to read at this place. The first byte is always 0. */
+  /** Starts reading at this offset. The first byte is always 0. */
   begin(at: number): void {
     this.#at = at + 1;
     this.#range = 0xffffffff;
@@ -42,7 +44,7 @@ export class RangeDecoder {
     return 1;
   }
 
-  /** Reads bits that are 0 as often as 1. */
+  /** Reads bits that have a fixed probability of one half. */
   evenBits(count: number): number {
     let value = 0;
     for (let left = count; left > 0; left -= 1) {
@@ -55,14 +57,14 @@ export class RangeDecoder {
     return value;
   }
 
-  /** Reads a number of `bits` bits, the highest first. `from` is where its odds begin. */
+  /** Reads a number of `bits` bits, most significant first. `from` is the offset of its probabilities. */
   number(odds: Odds, bits: number, from = 0): number {
     let node = 1;
     for (let left = bits; left > 0; left -= 1) node = (node << 1) | this.bit(odds, from + node);
     return node - (1 << bits);
   }
 
-  /** The same with the lowest bit first. */
+  /** Like `number`, but least significant bit first. */
   reversedNumber(odds: Odds, bits: number, from = 0): number {
     let node = 1;
     let value = 0;

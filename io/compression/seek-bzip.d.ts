@@ -1,4 +1,4 @@
-/** The package has no types of its own. These are the parts that are used. */
+/** Types for the parts of the bzip2 decoder `seek-bzip` that we use. The package ships none. */
 declare module 'seek-bzip' {
   const bunzip: {
     /** A base for `input`. */

@@ -2,7 +2,7 @@ import bunzip from 'seek-bzip';
 
 const firstBytes = 16 * 1024;
 
-/** Decompresses bzip2. */
+/** Decompresses bzip2, one of the compressions that Celery offers. Throws if the output exceeds `maxOutputLength`. */
 export function unbzip2(bytes: Buffer, { maxOutputLength }: { readonly maxOutputLength: number }): Buffer {
   let read = 0;
   let written = 0;

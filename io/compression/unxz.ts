@@ -1,9 +1,10 @@
+// Parses the xz container that Celery's lzma compression produces, and passes its LZMA2 chunks to `lzma-decoder.ts`.
 import { LzmaDecoder } from './lzma-decoder.ts';
 
-/** A stretch of at most 2 MiB of the decompressed data. */
+/** An LZMA2 chunk, which decompresses to at most 2 MiB. */
 interface Chunk {
   readonly control: number;
-  /** Where its bytes are, behind its header. */
+  /** The offset of its data, after its header. */
   readonly from: number;
   /** Its size after decompression. */
   readonly size: number;
@@ -11,18 +12,17 @@ interface Chunk {
 
 const magic = Buffer.from('fd377a585a00', 'hex');
 const headerBytes = 12;
-/** Size of the checksum behind each block, by the type that the header names. */
+/** Size of the checksum after each block, by the check type in the stream header. */
 const checksumBytes = [0, 4, 4, 4, 8, 8, 8, 16, 16, 16, 32, 32, 32, 64, 64, 64];
 
 /**
- * Decompresses the format of `xz`, as Python's `lzma` writes it. This is own code because npm has no decoder for it that
- * works synchronously and without native parts. Checksums are not compared: messages without compression have none
- * either.
+ * Decompresses xz, as Python's `lzma` writes it. We implement it ourselves because npm has no synchronous decoder
+ * without native code. Checksums are not verified: uncompressed messages have none either.
  */
 export function unxz(bytes: Buffer, { maxOutputLength }: { readonly maxOutputLength: number }): Buffer {
   if (!bytes.subarray(0, magic.length).equals(magic)) throw new RangeError('this is not compressed by xz');
   const chunks = chunksOf(bytes);
-  // The chunks say their sizes, so nothing is decompressed that is too large.
+  // The chunk headers give the sizes, so oversized data is refused before any of it is decompressed.
   const size = chunks.reduce((sum, chunk) => sum + chunk.size, 0);
   if (size > maxOutputLength) throw new RangeError(`the data is larger than ${maxOutputLength} bytes`);
   const output = Buffer.alloc(size);
@@ -35,14 +35,14 @@ function chunksOf(bytes: Buffer): readonly Chunk[] {
   const checksum = checksumBytes[bytes.readUInt8(7) & 15] as number;
   const chunks: Chunk[] = [];
   let at = headerBytes;
-  // A block begins with the size of its header. A 0 stands at the end of all blocks.
+  // A block begins with the size of its header. A 0 follows the last block.
   while (bytes.readUInt8(at) !== 0) {
     at += blockHeaderBytes(bytes, at);
     for (let control = bytes.readUInt8(at); control !== 0; control = bytes.readUInt8(at)) {
       const isStored = control < 0x80;
       const low = bytes.readUInt16BE(at + 1) + 1;
       const size = isStored ? low : low + (control & 31) * 0x10000;
-      // The properties are a byte more.
+      // A chunk with new properties has one more header byte.
       const from = at + (isStored ? 3 : control >= 0xc0 ? 6 : 5);
       chunks.push({ control, from, size });
       at = from + (isStored ? size : bytes.readUInt16BE(at + 3) + 1);
@@ -52,7 +52,7 @@ function chunksOf(bytes: Buffer): readonly Chunk[] {
   return chunks;
 }
 
-/** Other filters than LZMA2 are for programs, and no client of Celery uses them. */
+/** Accepts only the LZMA2 filter. The others are for executables, and no Celery client uses them. */
 function blockHeaderBytes(bytes: Buffer, at: number): number {
   const flags = bytes.readUInt8(at + 1);
   let filter = at + 2;

@@ -1,3 +1,5 @@
+// Cost accounting within one pass of the attempt aggregator: charges the slot and GPU time of pods to runs and pools,
+// and returns the Redis commands that update the totals. The pass commits them together with its other writes.
 import { keptLimits } from '#core/attempts/fold/kept-limits.ts';
 import { bookIdle, withSight, type IdleBooks } from '#core/cost/book-idle.ts';
 import { bookWork, type Books, type PodWork } from '#core/cost/book-work.ts';
@@ -9,12 +11,12 @@ import type { Write } from '../attempts/record-turns.ts';
 import type { ScriptArgument } from '../redis/redis-script.ts';
 import type { KeptCosts } from './kept-costs.ts';
 
-/** What the operator knows of the pods and runs of one namespace. */
+/** What the operator knows about the pods and runs of one namespace. */
 export interface CostSurroundings extends Omit<IdleBooks & Books, 'charges' | 'nowMs'> {
   readonly kept: KeptCosts;
-  /** The pods whose idle time is to be booked. With `isAll`, so is that of every pod that has an account. */
+  /** The pods whose idle time is to be charged. With `isAll`, that of every pod with an account is charged too. */
   readonly idle?: { readonly pods: readonly string[]; readonly isAll: boolean } | undefined;
-  /** What the operator last knew of a run. It counts if Redis no longer has the run. */
+  /** The operator's last known cost of a run. It is used if Redis no longer has the run. */
   readonly rememberedOf: (run: string) => RunCost | undefined;
   /** How many ended runs the history keeps, and for how long. */
   readonly history: { readonly maxRuns: number; readonly maxAgeMs: number };
@@ -22,19 +24,19 @@ export interface CostSurroundings extends Omit<IdleBooks & Books, 'charges' | 'n
 
 export interface FoldedCost {
   readonly charges: Charges;
-  /** The new sums of the runs that were charged. */
+  /** The new totals of the runs that were charged. */
   readonly runs: ReadonlyMap<string, RunCost>;
-  /** The accounts that have changed. Undefined for one that is dropped. */
+  /** The pod accounts that have changed. Undefined marks one that is deleted. */
   readonly accounts: ReadonlyMap<string, PodAccount | undefined>;
   readonly idle: CostSurroundings['idle'];
 }
 
 const unknownPod = { pool: '', slots: 0, gpus: 0, gpusPerTask: 0 };
-/** Lua passes only some thousand arguments to a command. An even number keeps pairs together. */
+/** Lua can pass only a few thousand arguments to a command. An even number keeps pairs together. */
 const wordsAtOnce = 1_000;
 const leastRuns = 1_000;
 
-/** Books the work of one turn, by the name of the pod. Adds to `writes`, and writes nothing itself. */
+/** Charges the work of one pass, given by pod name. Appends to `writes`, and writes nothing itself. */
 export async function foldCost(
   around: CostSurroundings,
   works: ReadonlyMap<string, PodWork>,
@@ -84,7 +86,7 @@ async function addToRuns(around: CostSurroundings, turn: Turn): Promise<Map<stri
   const { kept, history, rememberedOf, isLive } = around;
   const runs = new Map<string, RunCost>();
   if (charges.runs.size === 0) return runs;
-  // Twice as many as the history has, because runs that were deleted before their end are not there.
+  // Twice as many as the history keeps, because it lacks the runs that were deleted before they ended.
   const most = Math.max(leastRuns, 2 * history.maxRuns);
   // The age of a past run counts from its end, which may come well after its last charge.
   const oldestMs = nowMs - 2 * maxAgeMs;

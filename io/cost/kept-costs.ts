@@ -1,3 +1,5 @@
+// Reads the accumulated costs (slot and GPU time) of one namespace's pods, runs and pools from Redis, and names their
+// keys. Only `foldCost` writes them.
 import type { Redis } from 'ioredis';
 import { jsonIn } from '#core/base/json-fields.ts';
 import { addPoolUse, emptyPoolUse, type PoolUse } from '#core/cost/charges.ts';
@@ -12,10 +14,10 @@ interface CostsPlace {
   readonly namespaceUid: string;
 }
 
-/** So many fields of a hash are fetched with one command. */
+/** How many hash fields one command fetches. */
 const fieldsAtOnce = 500;
 
-/** Reads what the pods and runs of one namespace have cost. Only `foldCost` writes it. Throws `BrokerUnavailable`. */
+/** The costs of one namespace. Its methods throw `BrokerUnavailable`. */
 export class KeptCosts {
   readonly #client: Redis;
   readonly #start: string;
@@ -26,14 +28,14 @@ export class KeptCosts {
   }
 
   /**
-   * `pods` has the accounts by the name of the pod, and `runs` the costs by `run48`. `order` sorts these runs by their
-   * last charge. A number is a day, whose hash has the use of each pool.
+   * `pods` has the accounts by pod name, and `runs` the costs by `run48`. `order` sorts these runs by their last
+   * charge. A number is a day, whose hash has the usage of each pool.
    */
   keyOf(part: 'pods' | 'runs' | 'order' | number): string {
     return this.#start + (typeof part === 'string' ? part : `day:${part}`);
   }
 
-  /** Default: all pods. */
+  /** Reads the accounts of the given pods, or of all. */
   accounts(pods?: readonly string[]): Promise<Map<string, PodAccount>> {
     return this.#read(this.keyOf('pods'), pods, (text) => {
       const value = jsonIn(text) ?? {};
@@ -45,12 +47,12 @@ export class KeptCosts {
     return this.#read(this.keyOf('runs'), runs, unpackRunCost);
   }
 
-  /** The costs of the runs that were charged last. */
+  /** The costs of the most recently charged runs. */
   async latestRuns(most: number): Promise<Map<string, RunCost>> {
     return this.runs(await answered(this.#client.zrange(this.keyOf('order'), String(-most), '-1')));
   }
 
-  /** Default: all pools. */
+  /** Reads one day's usage of the given pools, or of all. */
   pools(day: number, pools?: readonly string[]): Promise<Map<string, PoolUse>> {
     return this.#read(this.keyOf(day), pools, (text) => addPoolUse(emptyPoolUse(), jsonIn(text) ?? undefined));
   }

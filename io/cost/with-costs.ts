@@ -1,12 +1,14 @@
+// Adds costs to ended runs when they are read. A run's last attempt events arrive after it has ended, so its stored
+// summary or status lacks the final cost.
 import { isWorthShowing, mayShowCost, showRunCost } from '#core/cost/run-cost.ts';
 import { runOfPast, type PastSummary } from '#core/history/past-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { KeptCosts } from './kept-costs.ts';
 
-/** The last notes about a run are booked so long after its end. */
+/** A run's last attempt events are charged within this time after its end. */
 export const bookedWithinMs = 3_000;
 
-/** A run enters the history before its last notes arrive, so its cost is added when it is read. */
+/** Adds the current costs to the summaries of runs from the history. */
 export async function pastWithCosts<Run extends { readonly summary: PastSummary }>(
   kept: KeptCosts,
   runs: readonly Run[],
@@ -18,7 +20,7 @@ export async function pastWithCosts<Run extends { readonly summary: PastSummary 
   });
 }
 
-/** The same for runs without an object, whose status is not written again after their end. */
+/** Adds the current costs to CanvasRuns, whose status is not written again after they end. */
 export async function objectlessWithCosts<Run extends Workflow>(
   kept: KeptCosts,
   runs: readonly Run[],

@@ -1,6 +1,7 @@
+// The interface for reading the history of ended runs page by page, latest first. Redis and PostgreSQL implement it.
 import type { PastDetails, PastSummary } from '#core/history/past-run.ts';
 
-/** A run's place in the order of a history. */
+/** A run's sort key in the history, which also serves as the paging cursor. */
 export interface PastRunKey {
   readonly uid: string;
   readonly endedAtMs: number;
@@ -13,15 +14,15 @@ export interface StoredSummary extends PastRunKey {
 /** The ended runs of one namespace. */
 export interface HistoryStore {
   /**
-   * Runs in the order of `latestFirst`, from the one after `last` on, at most `most`. Empty if there are no more.
-   * `workflow`: only runs of Workflows with this name are wanted. A store that cannot search returns others as well.
+   * Returns up to `most` runs that follow `last` in the order of `latestFirst`. Empty if there are no more. `workflow`
+   * filters by Workflow name, but is only a hint: a store that cannot search returns other runs as well.
    */
   pageAfter(last: PastRunKey | undefined, most: number, workflow?: string): Promise<readonly StoredSummary[]>;
-  /** Empty lists if the run is not there. */
+  /** Returns empty lists if the run is not stored. */
   details(uid: string): Promise<PastDetails>;
 }
 
-/** Sorts the latest run first. Of runs that ended at the same moment, the greater UID is the first. */
+/** Sorts the latest run first. Ties are broken by UID, the greater one first. */
 export function latestFirst(one: PastRunKey, other: PastRunKey): number {
   if (one.endedAtMs !== other.endedAtMs) return other.endedAtMs - one.endedAtMs;
   return one.uid === other.uid ? 0 : one.uid > other.uid ? -1 : 1;

@@ -1,3 +1,4 @@
+// Sets or removes annotations of a Kubernetes object with a merge patch that is conditional on its UID.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { fieldManager } from './apply.ts';
 import type { KubeClient } from './client.ts';

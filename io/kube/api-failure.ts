@@ -1,3 +1,6 @@
+// The error with which Arpeggio's own HTTP servers, such as the data API, refuse a request. It is sent as a Kubernetes
+// `Status` object.
+
 /** The reasons of `Status` objects that our servers use, with their HTTP codes. */
 const codes = {
   BadRequest: 400,
@@ -17,7 +20,7 @@ const codes = {
 
 export type FailureReason = keyof typeof codes;
 
-/** A request that is refused, as the caller will read it: kubectl prints the message. */
+/** A refused request. The message is meant for the user, because kubectl prints it. */
 export class ApiFailure extends Error {
   override readonly name = 'ApiFailure';
   readonly reason: FailureReason;
@@ -31,7 +34,7 @@ export class ApiFailure extends Error {
     return codes[this.reason];
   }
 
-  /** The body of the answer, as every client of Kubernetes understands it. */
+  /** The response body, in the form that every Kubernetes client understands. */
   toStatus(): object {
     const { code, message, reason } = this;
     return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code };

@@ -1,6 +1,8 @@
+// Reads a Kubernetes APIService object, to find out whether the API server can reach an aggregated API such as our data
+// API.
 import type { KubeObject } from './object.ts';
 
-/** The registration of an aggregated API: where the API server passes the requests for a group on to. */
+/** The registration of an aggregated API: it says where the API server forwards the requests for a group. */
 export interface ApiService extends KubeObject {
   readonly spec?: { readonly caBundle?: string };
   readonly status?: {
@@ -13,7 +15,10 @@ export interface ApiService extends KubeObject {
   };
 }
 
-/** Since when the API server cannot reach the API's server, and why. Undefined while it can, or has not tried. */
+/**
+ * Since when the API server has been unable to reach the aggregated API, and why. Undefined if it can, or has not
+ * tried.
+ */
 export function unreachableSince(
   service: ApiService | undefined,
 ): { readonly atMs: number; readonly why: string } | undefined {

@@ -1,3 +1,4 @@
+// Server-side apply, with which the operator creates and updates the Kubernetes objects that it owns.
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { KubeClient } from './client.ts';
 import type { KubeObject } from './object.ts';
@@ -8,9 +9,9 @@ import { parseObject } from './verbs.ts';
 export const fieldManager = 'arpeggio';
 
 /**
- * Applies an object on the server: it gets every field given here, and loses those that we gave earlier and no longer
- * give. Fields that we never gave stay as they are. If another manager owns a field given here, we take it over.
- * A dry run only returns what the server would store.
+ * Applies an object: it gets every field given here, and loses those that we applied earlier and now omit. Fields that
+ * we never applied stay as they are. If another manager owns a field given here, we take it over. A dry run only
+ * returns what the server would store.
  */
 export async function applyObject<T extends KubeObject>(
   client: KubeClient,

@@ -1,12 +1,13 @@
+// Limits how many calls `KubeClient` makes to the Kubernetes API concurrently. Waiting calls are served round-robin by
+// namespace, so a busy namespace cannot starve the others.
 import { NamespaceTurns } from '#core/base/namespace-turns.ts';
 
 /**
- * So many calls at once make some hundred writes a second. More would only wait inside a busy API server, and the calls
- * of all other namespaces behind them.
+ * Concurrent calls per namespace, enough for several hundred writes a second. More would only queue up in a busy API
+ * server, ahead of the calls of all other namespaces.
  */
 export const callsOfOneNamespace = 8;
 
-/** Limits the number of simultaneous calls. The namespaces that the calls are about take turns. */
 export class CallTurns {
   readonly #turns: NamespaceTurns<() => void>;
 
@@ -14,7 +15,7 @@ export class CallTurns {
     this.#turns = new NamespaceTurns(places, callsOfOneNamespace);
   }
 
-  /** Makes the call when it is its turn. Paths without a namespace count as one namespace. */
+  /** Makes the call once it gets a permit. Paths without a namespace count as one namespace. */
   async run<T>(path: string, call: () => Promise<T>): Promise<T> {
     const namespace = /\/namespaces\/([^/?]+)/.exec(path)?.[1] ?? '';
     await new Promise<void>((resolve) => {

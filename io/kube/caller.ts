@@ -1,4 +1,4 @@
-/** Who makes a request, as the API server has found out. */
+/** The identity of the user behind a request, as the Kubernetes API server has authenticated it. */
 export interface Caller {
   readonly user: string;
   readonly uid: string;

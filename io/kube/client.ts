@@ -1,3 +1,5 @@
+// The HTTP client for the Kubernetes API, on which all other modules in this folder build. It handles credentials,
+// connection pools, a limit on concurrent calls, and watch streams.
 import { TextDecoder } from 'node:util';
 import { type Dispatcher, request as send } from 'undici';
 import { errorText } from '#core/base/error-text.ts';
@@ -35,7 +37,7 @@ export class KubeClient {
   #lanes: Lanes | undefined;
   #isClosed = false;
 
-  /** `warn` hears what the API server says of responses that are otherwise fine. */
+  /** `warn` receives the `Warning` headers of the API server's responses. */
   constructor(
     credentials: CredentialSource,
     telemetry: Telemetry = noTelemetry,
@@ -80,7 +82,7 @@ export class KubeClient {
     }
   }
 
-  /** Ends every watch and call. */
+  /** Aborts every watch and call. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#lanes?.destroy();

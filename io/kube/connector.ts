@@ -1,3 +1,5 @@
+// Builds the undici dispatcher that connects to the Kubernetes API server, directly or through an HTTP, HTTPS or SOCKS5
+// proxy. TLS verification follows kubectl's rules.
 import { isIP } from 'node:net';
 import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
 import { SocksClient } from 'socks';
@@ -7,30 +9,33 @@ import type { Route, TlsSettings } from './credentials.ts';
 
 const connectMs = 5_000;
 
-/** Makes connections along a route: directly, or through its proxy. */
+/** Returns a dispatcher that uses the route's TLS settings and proxy. */
 export function dispatcherFor({ tls, proxy }: Route, options: Agent.Options): Dispatcher {
   const connect = { ...tlsOptions(tls), timeout: connectMs, keepAlive: true, keepAliveInitialDelay: 15_000 };
   if (proxy === undefined) return new Agent({ ...options, connect });
   const url = new URL(proxy);
   const secure = buildConnector({ ...connect, allowH2: false });
   if (url.protocol.startsWith('socks5')) return new Agent({ ...options, connect: throughSocks(url, secure) });
-  // kubectl also checks the certificate of an HTTPS proxy against the cluster's authority. ProxyAgent would send the
-  // proxy's address as a server name, which TLS forbids.
+  // kubectl also checks the certificate of an HTTPS proxy against the cluster's CA. ProxyAgent would send the proxy's
+  // IP address as the server name, which TLS forbids.
   const clientFactory = (origin: URL): Dispatcher =>
     new Pool(origin, { connect: (target, done) => secure({ ...target, servername: '' }, done) });
   return new ProxyAgent({ ...options, uri: proxy, requestTls: connect, proxyTls: connect, clientFactory });
 }
 
 function tlsOptions({ servername, ...tls }: TlsSettings): TlsSettings & Pick<ConnectionOptions, 'checkServerIdentity'> {
-  // Go trusts every certificate that is named as an authority, also one that is not a root.
+  // Go trusts every certificate that is given as a CA, even one that is not a root.
   const options = { ...tls, allowPartialTrustChain: true };
   if (servername === undefined) return options;
   if (isIP(servername) === 0) return { ...options, servername };
-  // TLS cannot send an address as the server's name, but the certificate is still checked against it.
+  // TLS cannot send an IP address as the server name, but the certificate is still checked against it.
   return { ...options, checkServerIdentity: (_host, certificate) => checkServerIdentity(servername, certificate) };
 }
 
-/** undici's own SOCKS agent prints a warning that it is experimental, and sends addresses as server names. */
+/**
+ * Connects through a SOCKS5 proxy. undici's own agent prints a warning that it is experimental, and sends IP addresses
+ * as server names.
+ */
 function throughSocks(url: URL, secure: buildConnector.connector): buildConnector.connector {
   const proxy = {
     type: 5 as const,
@@ -48,7 +53,7 @@ function throughSocks(url: URL, secure: buildConnector.connector): buildConnecto
   };
 }
 
-/** A host as sockets take it. URLs have an IPv6 address in brackets. */
+/** Strips the brackets that URLs put around an IPv6 address, because sockets do not accept them. */
 export function withoutBrackets(host: string): string {
   return host.replace(/^\[(.*)\]$/, '$1');
 }

@@ -1,3 +1,6 @@
+// The types that say how to reach and authenticate to a Kubernetes API server: address, TLS settings, proxy and
+// headers.
+
 /** The TLS settings for a connection to the API server. Certificates are text, so that settings can be compared. */
 export interface TlsSettings {
   readonly ca?: string;
@@ -15,7 +18,7 @@ export interface Route {
 }
 
 export interface Credentials extends Route {
-  /** Without a slash at its end. It may have a path. */
+  /** The server's URL, without a trailing slash. It may have a path. */
   readonly server: string;
   readonly headers: Readonly<Record<string, string | string[]>>;
 }
@@ -23,11 +26,11 @@ export interface Credentials extends Route {
 /** Where a client gets its credentials. They can change at any time, so a client reads them for every call. */
 export interface CredentialSource {
   read(): Promise<Credentials>;
-  /** Says that the server has answered these credentials with 401. The next `read` gets new ones. */
+  /** Reports that the server rejected these credentials with 401. The next `read` gets new ones. */
   refused(credentials: Credentials): void;
 }
 
-/** Credentials that never change, for a server that asks for no certificate. */
+/** Credentials that never change, for a server that requires no client certificate. */
 export function fixedCredentials(server: string, headers: Credentials['headers'] = {}): CredentialSource {
   return { read: () => Promise.resolve({ server, headers, tls: {} }), refused: () => undefined };
 }

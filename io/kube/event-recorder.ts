@@ -1,3 +1,4 @@
+// Records Kubernetes Events for the operator's controllers, on a best-effort basis, with deduplication and rate limits.
 import { randomUUID } from 'node:crypto';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { Log } from '#core/base/log.ts';
@@ -32,13 +33,13 @@ interface Series {
 const seriesMs = 10 * 60_000;
 /** The shortest time between two updates of a count. */
 const countEveryMs = 30_000;
-/** How many events one object can have at once. After that it can have one more each minute. */
+/** The token bucket of each object holds this many events, and refills at one a minute. */
 const burst = 20;
 const maxSeries = 1_000;
 /** Beyond this many simultaneous writes, events are dropped, except the first few of each namespace. */
 const maxWrites = 64;
 const writesOfEachNamespace = 4;
-/** The API server accepts notes of up to 1,024 bytes. This limit stays below that. */
+/** The API server accepts up to 1,024 bytes in an Event's `note`. This limit stays below that. */
 const maxNoteBytes = 1_000;
 
 export interface EventRecorderOptions {

@@ -1,13 +1,15 @@
+// Bridges the lag of a watch cache, like the expectations of a Kubernetes controller: remembers objects that the API
+// server has confirmed but that the cache does not have yet.
 import { isLaterVersion, keyOf, type KubeObject } from './object.ts';
 import type { ObjectStore } from './object-store.ts';
 
 /**
- * Objects that are known to exist, until a watch or list has come as far as their version. From then on the local copy
- * is right about them, also if they were deleted before it heard of them.
+ * Objects that are known to exist, until a watch or list has reached their resourceVersion. From then on the cache is
+ * authoritative, even if they were deleted before it saw them.
  */
 export class ExpectedObjects<T extends KubeObject> {
   readonly #store: Pick<ObjectStore<T>, 'get'>;
-  /** By namespace. Undefined stands for all namespaces. */
+  /** The latest resourceVersion that the cache has reached, by namespace. The key undefined means all namespaces. */
   readonly #reached = new Map<string | undefined, string | undefined>();
   readonly #objects = new Set<T>();
   readonly #listeners = new Set<(gone: T) => void>();
@@ -16,26 +18,29 @@ export class ExpectedObjects<T extends KubeObject> {
     this.#store = store;
   }
 
-  /** Remembers an object that the API server has just shown, for example because we created it. */
+  /** Remembers an object that the API server has just returned, for example because we created it. */
   add(object: T): void {
     if (this.#isStored(object)) return;
     this.#objects.add(object);
     this.#settle(object);
   }
 
-  /** Those that the local copy does not have yet, each once. */
+  /** Returns the expected objects that the cache does not have yet, without duplicates. */
   list(): T[] {
     const unknown = [...this.#objects].filter((object) => !this.#isStored(object));
     return [...new Map(unknown.map((object) => [object.metadata.uid, object])).values()];
   }
 
-  /** Tells of those that turn out to be gone: a new list reports no change for them. Returns a function that ends this. */
+  /**
+   * Subscribes to expected objects that turn out to be deleted, for which a relist reports no change. Returns a
+   * function that unsubscribes.
+   */
   subscribe(listener: (gone: T) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** The watch or list of one namespace, or of all, has come as far as this version. */
+  /** Records that the watch or list of one namespace, or of all, has reached this resourceVersion. */
   reached(namespace: string | undefined, version: string | undefined): void {
     this.#reached.set(namespace, version);
     for (const object of this.#objects) this.#settle(object);

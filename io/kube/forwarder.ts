@@ -1,27 +1,26 @@
+// Proxies the dashboard's requests to the Kubernetes API with the user's own token, so that the user's RBAC rights
+// apply.
 import { type Dispatcher, request as send } from 'undici';
 import { errorText } from '#core/base/error-text.ts';
 import type { CredentialSource, Route } from './credentials.ts';
 import { KubeError } from './kube-error.ts';
 import { Lanes, sameRoute } from './lanes.ts';
 
-/** A request of somebody else, to be made with his own token. */
+/** A user's request, to be made with that user's token. */
 export interface ForwardedRequest {
   readonly method: string;
-  /** With its query. */
+  /** Includes the query string. */
   readonly path: string;
   readonly token: string;
   readonly accept: string;
   readonly contentType?: string;
   readonly body?: string;
-  /** Whether the response may go on for hours, as that of a log does. */
+  /** Whether the response may stream for hours, as a log does. */
   readonly isLong: boolean;
   readonly signal: AbortSignal;
 }
 
-/**
- * Passes requests on to the Kubernetes API with the token of whoever makes them. It knows no certificate and no token of
- * this program, so nobody can borrow the program's rights.
- */
+/** Never sends this program's own client certificate or token, so nobody can borrow its rights. */
 export class Forwarder {
   readonly #credentials: CredentialSource;
   #lanes: Lanes | undefined;

@@ -1,3 +1,5 @@
+// The error that `KubeClient` throws when a call to the Kubernetes API fails, and the mapping from HTTP responses to
+// its codes.
 import { fieldsOf, jsonIn } from '#core/base/json-fields.ts';
 
 /** Why a call to the API server failed. With `Unreachable` and `TimedOut` there was no response. */

@@ -1,21 +1,23 @@
+// The HTTP connection pools of a Kubernetes client: one each for ordinary calls, watches and Lease renewals, so that
+// none of them waits behind another.
 import type { Agent, Dispatcher } from 'undici';
 import { sparePlaces } from '#core/base/namespace-turns.ts';
 import { dispatcherFor } from './connector.ts';
 import type { Route } from './credentials.ts';
 
 /**
- * Separate groups of connections for calls that must not wait for each other. Watches stay open for minutes, thousands
- * of calls may queue, and a lease must be renewed within a second whatever else happens.
+ * Selects a connection pool. Watches stay open for minutes, thousands of calls may queue, and a Lease must be renewed
+ * within a second whatever else happens.
  */
 export type Lane = 'calls' | 'watches' | 'lease';
 
 /**
- * The number of simultaneous calls; further ones queue. The API server gives one client a fair share of about this
+ * Maximum number of concurrent calls; further ones queue. The API server gives one client a fair share of about this
  * size.
  */
 const callConnections = 32;
 
-/** The others are kept for namespaces that have no call under way. */
+/** The remaining connections are reserved for namespaces that have no call in progress. */
 export const sharedCalls = callConnections - sparePlaces;
 
 /** The kept-alive connections of one client. Each opens when it is first needed, with one TLS handshake. */
@@ -31,7 +33,7 @@ export class Lanes {
     this.#agents = {
       calls: kept({ connections: callConnections, headersTimeout: 30_000, bodyTimeout: 30_000 }),
       watches: kept({ headersTimeout: 30_000, bodyTimeout: 0 }),
-      // Two for renewals, and one for reading and changing the shares.
+      // Two for renewals, and one for reading and changing the partitions.
       lease: kept({ connections: 3, headersTimeout: 3_000, bodyTimeout: 3_000 }),
     };
   }

@@ -1,3 +1,5 @@
+// Reads, writes and patches the Kubernetes Lease object on which leader election is built (`lease.ts`,
+// `shared-lease.ts`). All calls use the connection pool that is reserved for the Lease.
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { KubeClient } from './client.ts';
 import { isKubeError } from './kube-error.ts';
@@ -22,8 +24,8 @@ export interface LeasePlace {
 }
 
 /**
- * The longest silence that is counted between two checks. When a check or its response is late, this machine is
- * probably overloaded. The holder may be as well, and then renews late although it is alive.
+ * The most that one poll adds to the time for which a holder has not renewed. When a poll or its response is late, this
+ * machine is probably overloaded. The holder may be as well, and then renews late although it is alive.
  */
 export const MOST_SILENCE_A_LOOK_MS = 500;
 
@@ -56,7 +58,7 @@ export async function writeLease({ client, name }: LeasePlace, lease: LeaseObjec
   }
 }
 
-/** Merges fields into whichever version the Lease has. Throws `KubeError`. */
+/** Merge-patches the Lease, whatever its current version. Throws `KubeError`. */
 export async function patchLease({ client, name }: LeasePlace, patch: object, dryRun?: 'All'): Promise<LeaseObject> {
   const text = await client.call({
     ...{ method: 'PATCH', path: objectPath(resources.leases, name), query: { dryRun }, lane: 'lease' },
@@ -65,7 +67,7 @@ export async function patchLease({ client, name }: LeasePlace, patch: object, dr
   return JSON.parse(text) as LeaseObject;
 }
 
-/** Whether the role allows `patchLease`. Throws `KubeError` if that is not known. */
+/** Whether RBAC allows `patchLease`, tested with a dry run. Throws `KubeError` if that cannot be determined. */
 export async function mayPatchLease(place: LeasePlace): Promise<boolean> {
   try {
     await patchLease(place, {}, 'All');

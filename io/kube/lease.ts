@@ -1,3 +1,5 @@
+// Leader election among operators with a Kubernetes Lease: acquire, renew and release. `shared-lease.ts` is the variant
+// in which several operators lead at once.
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '../process-timers.ts';
 import { MOST_SILENCE_A_LOOK_MS, readLease, writeLease } from './lease-object.ts';
@@ -8,8 +10,8 @@ export interface LeaseOptions extends LeasePlace {
   /** `<pod>_<unique>`. A new process in the same pod recognizes the Lease of its predecessor, which must be dead. */
   readonly identity: string;
   /**
-   * How long a holder that does not renew still counts as alive, in whole seconds. Candidates must check several times
-   * a second.
+   * How long a holder that does not renew still counts as alive, in whole seconds. Candidates must poll several times a
+   * second.
    */
   readonly durationSeconds: number;
   /** Milliseconds since 1970, written into the Lease only for people to read. Default: the clock of this machine. */
@@ -19,9 +21,9 @@ export interface LeaseOptions extends LeasePlace {
 }
 
 /**
- * Elects one holder at a time with a Lease object. Another holder is judged by how long *we* have not seen it renew,
- * never by comparing its clock with ours. Every write carries the resourceVersion on which it is based, so two
- * candidates can never both win.
+ * Elects one holder at a time. Another holder's lease expires by how long *we* have not seen it renew, never by
+ * comparing its clock with ours. Every write carries the resourceVersion on which it is based, so two candidates can
+ * never both win.
  */
 export class Lease {
   readonly #options: LeaseOptions;
@@ -38,7 +40,7 @@ export class Lease {
 
   /**
    * Tries to take the Lease, and resolves to whether we hold it now. This succeeds when it was free, when its holder
-   * went silent, or when it was already ours. Throws `KubeError`.
+   * has stopped renewing, or when it was already ours. Throws `KubeError`.
    */
   async tryAcquire(): Promise<boolean> {
     await this.#read();

@@ -1,3 +1,5 @@
+// Lists the objects of a Kubernetes resource with pagination, and returns the resourceVersion from which a watch can
+// continue.
 import { parseJson } from '#core/base/json-text.ts';
 import type { KubeClient } from './client.ts';
 import { isKubeError } from './kube-error.ts';
@@ -31,8 +33,8 @@ interface ListPage<T> {
 const pageSize = 500;
 
 /**
- * Lists all objects page by page, as they were at one moment. `refine` is called page by page too, so that of ten thousand
- * large objects only what it keeps is in memory at once.
+ * Lists a consistent snapshot of all objects. `refine` transforms them page by page, so that of ten thousand large
+ * objects only the parts that it keeps are in memory at once.
  */
 export async function listObjects<T extends KubeObject>(
   client: KubeClient,

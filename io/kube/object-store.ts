@@ -1,3 +1,5 @@
+// The in-memory cache behind a `Reflector`, like client-go's Indexer: Kubernetes objects by key, with one secondary
+// index. Each update returns the changes that it caused.
 import { isLaterVersion, keyOf, type KubeObject } from './object.ts';
 
 /**
@@ -19,7 +21,7 @@ export class ObjectStore<T extends KubeObject> {
   readonly #index = new Map<string, Map<string, T>>();
   readonly #indexKeysOf: (object: T) => readonly string[];
 
-  /** `indexKeysOf` returns the groups to which an object belongs, for use with `group`. */
+  /** `indexKeysOf` returns the index keys of an object, under which `group` finds it. */
   constructor(indexKeysOf: (object: T) => readonly string[] = () => []) {
     this.#indexKeysOf = indexKeysOf;
   }
@@ -36,7 +38,7 @@ export class ObjectStore<T extends KubeObject> {
     return this.#objects.size;
   }
 
-  /** The objects in a group. */
+  /** Returns the objects that have this index key. */
   group(indexKey: string): T[] {
     return [...(this.#index.get(indexKey)?.values() ?? [])];
   }

@@ -1,3 +1,5 @@
+// The basic types of Kubernetes objects, and helpers for their cache keys and resourceVersions.
+
 /** The metadata of every Kubernetes object. Times are RFC 3339 text, as in the API. */
 export interface ObjectMeta {
   readonly name: string;

@@ -1,3 +1,5 @@
+// A watch cache for one Kubernetes resource, like an informer in client-go. Controllers read objects from it and
+// subscribe to its changes.
 import { backoffMs } from '#core/base/backoff.ts';
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
@@ -22,8 +24,8 @@ export interface ReflectorOptions<T extends KubeObject> {
   readonly log: Log;
   readonly indexKeysOf?: (object: T) => readonly string[];
   /**
-   * Whether the cluster may lack the resource, or refuse to list it. The copy is then empty and counts as complete,
-   * until a later try succeeds.
+   * Whether the cluster may lack the resource, or refuse to list it. The cache is then empty and counts as synced,
+   * until a retry succeeds.
    */
   readonly isOptional?: boolean;
   /** Transforms an object before it is stored. */
@@ -34,7 +36,7 @@ export interface ReflectorOptions<T extends KubeObject> {
   readonly inactivityMs?: number;
   /** Default: the timers of the process. */
   readonly timers?: Timers;
-  /** Default: nobody observes the watches. */
+  /** Default: no metrics are recorded. */
   readonly telemetry?: Telemetry | undefined;
 }
 
@@ -43,12 +45,12 @@ const unavailableAgainMs = 5_000;
 
 /**
  * Keeps a local copy of all objects of a resource. It reads a paged list, then watches for changes from there, and
- * continues with a new watch wherever the last one ended. It retries every failure without end, and reads a new list
- * only when it cannot continue from its position. Listeners receive the changes and must only take note of them. When a
- * listener throws, the error is logged and the other listeners are not affected.
+ * continues with a new watch wherever the last one ended. It retries every failure forever, and relists only when it
+ * cannot continue from its position. Listeners should only record a change, and do the work later. When a listener
+ * throws, the error is logged and the other listeners are not affected.
  */
 export class Reflector<T extends KubeObject> {
-  /** For new objects. `adopt` would pass them over, because it cannot tell new from deleted. */
+  /** For objects that we have just created. `adopt` would ignore them, because it cannot tell new from deleted. */
   readonly expected: ExpectedObjects<T>;
   readonly #options: ReflectorOptions<T>;
   readonly #timers: Timers;
@@ -81,7 +83,7 @@ export class Reflector<T extends KubeObject> {
     return this.#store.list();
   }
 
-  /** The objects that `indexKeysOf` assigns to this group. */
+  /** The objects to which `indexKeysOf` gives this index key. */
   group(indexKey: string): T[] {
     return this.#store.group(indexKey);
   }
@@ -91,8 +93,8 @@ export class Reflector<T extends KubeObject> {
   }
 
   /**
-   * Reads every object from the API server, or those of some namespaces, for decisions that must not depend on a copy
-   * that may be out of date. Throws `KubeError`.
+   * Lists all objects, or those of some namespaces, directly from the API server, for decisions that must not depend on
+   * a stale cache. Throws `KubeError`.
    */
   async listAfresh(namespaces = this.#options.namespaces): Promise<readonly T[]> {
     const { client } = this.#options;
@@ -113,7 +115,7 @@ export class Reflector<T extends KubeObject> {
     return this.#options.isOptional === true;
   }
 
-  /** Why the objects of an optional resource are not known in this namespace, with the way out. */
+  /** Why an optional resource is unavailable in this namespace, with advice on how to fix that. */
   unavailable(namespace: string): string | undefined {
     return this.#unavailable.get(namespace) ?? this.#unavailable.get(undefined);
   }
@@ -125,24 +127,27 @@ export class Reflector<T extends KubeObject> {
     return () => this.#listeners.delete(listener);
   }
 
-  /** From now on listeners hear only of objects in namespaces for which `isHeard` is true. Reads still find all. */
+  /**
+   * From now on, notifies listeners only of objects in the namespaces that the filter accepts. Reads still find all
+   * objects.
+   */
   limitListeners(isHeard: (namespace: string) => boolean): void {
     this.#isHeard = isHeard;
   }
 
-  /** Like `subscribe`, for a listener that hears of all namespaces, and for ever. */
+  /** Like `subscribe`, but ignores the namespace filter, and cannot be unsubscribed. */
   subscribeToAll(listener: (change: Change<T>) => void): void {
     this.#listenersToAll.add(listener);
     this.#tell(this.list().map(asNew), listener);
   }
 
-  /** Reports the objects of these namespaces as new, to listeners that have not heard of them so far. */
+  /** Reports the objects of these namespaces to the listeners as new, for use after the filter has been widened. */
   retell(namespaces: ReadonlySet<string>): void {
     const objects = this.list().filter(({ metadata }) => namespaces.has(metadata.namespace ?? ''));
     for (const listener of this.#listeners) this.#tell(objects.map(asNew), listener);
   }
 
-  /** Stores the response to our own change of a known object, so that the next read of this copy includes it. */
+  /** Stores the response to our own change of a known object, so that the next read of the cache includes it. */
   adopt(object: T): void {
     const changes = this.#store.adopt(this.#refined(object));
     this.#lag.wrote(object, changes.length > 0);

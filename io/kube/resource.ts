@@ -1,3 +1,4 @@
+// The Kubernetes resources that Arpeggio uses, and their URL paths in the API.
 import type { ObjectName } from './object.ts';
 
 /** A resource of the Kubernetes API, with its names in URLs. */
@@ -8,8 +9,8 @@ export interface Resource {
   readonly plural: string;
   readonly kind: string;
   /**
-   * Whether these objects contain numbers of users, whose spelling must be kept (core/base/json-text.ts). Parsing is
-   * then slower.
+   * Whether these objects contain users' numbers, whose exact text must be preserved (`core/base/json-text.ts`).
+   * Parsing is then slower.
    */
   readonly keepsNumberText?: boolean;
 }

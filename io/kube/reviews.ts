@@ -1,7 +1,9 @@
+// Delegates authentication (TokenReview) and authorization (SubjectAccessReview) to Kubernetes, for Arpeggio's servers
+// that act on behalf of a user.
 import type { Caller } from './caller.ts';
 import type { KubeClient } from './client.ts';
 
-/** What a caller wants to do, in the words of Kubernetes' RBAC. An empty namespace means the whole cluster. */
+/** What a caller wants to do, in RBAC terms. An empty namespace means the whole cluster. */
 export interface AccessAttributes {
   readonly verb: string;
   readonly group: string;
@@ -36,7 +38,7 @@ export async function isAllowed(client: KubeClient, caller: Caller, attributes: 
   return status?.allowed === true;
 }
 
-/** Asks Kubernetes whose token this is. Undefined if it is nobody's, or no longer valid. */
+/** Authenticates a bearer token. Undefined if it is unknown or no longer valid. */
 export async function callerOfToken(client: KubeClient, token: string): Promise<Caller | undefined> {
   const { status } = (await review(client, 'authentication.k8s.io', 'TokenReview', { token })) as TokenReview;
   const { username = '', uid = '', groups = [], extra = {} } = status?.user ?? {};

@@ -1,3 +1,5 @@
+// Lets several operators hold one Kubernetes Lease together and partition the namespaces among themselves. Annotations
+// of the Lease hold the assignment, and a heartbeat counter for each operator.
 import type { Timers } from '#core/base/timers.ts';
 import { withoutOperators, type Demand } from '#core/shares/divide.ts';
 import { parseShares, sharesText } from '#core/shares/shares-text.ts';
@@ -13,12 +15,12 @@ export const sharesAnnotation = 'arpeggio.dev/shares';
 /** Each operator has one annotation with this prefix, and changes it with each renewal. */
 const renewalPrefix = 'renewed.arpeggio.dev/';
 
-/** How often a change of the operators is tried at once while others write first. */
+/** Maximum number of immediate attempts to join or leave, while others keep writing first. */
 const MOST_TRIES = 10;
 
 export interface SharedLeaseOptions extends Omit<LeaseOptions, 'identity'> {
   readonly pod: string;
-  /** Differs for each process. Letters and digits. */
+  /** Unique to each process. Letters and digits only. */
   readonly unique: string;
   readonly demand: () => Demand;
 }
@@ -31,7 +33,10 @@ export interface SharedLeaseOptions extends Omit<LeaseOptions, 'identity'> {
  * renews. If it takes the Lease, the holder is not in the list any more, and the list is void.
  */
 export class SharedLease {
-  /** The plain `Lease` takes over at once from `<its pod>_<unique>`. It must not while others work, hence the middle part. */
+  /**
+   * A plain `Lease` takes over immediately from `<its pod>_<unique>`. The middle part prevents that, since other
+   * operators may still be working.
+   */
   readonly identity: string;
   readonly #options: SharedLeaseOptions;
   readonly #timers: Timers;
@@ -39,7 +44,7 @@ export class SharedLease {
   #parsed = { text: '', shares: noShares };
   #renewals = 0;
   #lookedAtMs = -Infinity;
-  /** For each holder its last sign of life, and how long we have not seen that change. */
+  /** Each holder's last heartbeat, and how long we have not seen it change. */
   #silences = new Map<string, { readonly sign: string | undefined; readonly ms: number }>();
 
   constructor(options: SharedLeaseOptions) {
@@ -48,7 +53,7 @@ export class SharedLease {
     this.#timers = options.timers ?? processTimers;
   }
 
-  /** As of the latest answer of the API server. Empty while nobody shares the Lease. */
+  /** The assignment as of the API server's latest response. Empty while nobody shares the Lease. */
   get shares(): Shares {
     return this.#sharesIn(this.#known);
   }
@@ -59,7 +64,7 @@ export class SharedLease {
     const believedMs = (this.#known?.spec?.leaseDurationSeconds ?? durationSeconds) * 1_000;
     const isGone = (holder: string, silentMs: number): boolean =>
       holder === this.identity
-        ? // Our own name counts only if somebody has removed the shares from under it.
+        ? // Our own identity counts as dead only if somebody has removed the partitions annotation.
           silentMs > believedMs && this.shares.operators.length === 0
         : silentMs > believedMs || holder.split('_')[0] === pod;
     return [...this.#silences].flatMap(([holder, { ms }]) => (isGone(holder, ms) ? [holder] : []));
@@ -78,8 +83,8 @@ export class SharedLease {
   }
 
   /**
-   * Resolves to whether we are still among the holders. A patch has no conflicts, so a busy operator cannot lose its
-   * place to quicker ones. Throws `KubeError` when the result is unknown.
+   * Resolves to whether we are still among the holders. It uses a patch, which cannot conflict, so a busy operator
+   * cannot be crowded out by faster ones. Throws `KubeError` when the result is unknown.
    */
   async renew(): Promise<boolean> {
     const before = this.#known;
@@ -103,7 +108,10 @@ export class SharedLease {
     this.#see(await readLease(this.#options), before);
   }
 
-  /** Replaces `shares`, from which `next` must have just been computed. False if somebody wrote first. Throws `KubeError`. */
+  /**
+   * Replaces the partitions with `next`, which must have just been computed from the current ones. False if somebody
+   * wrote first. Throws `KubeError`.
+   */
   async change(next: Shares): Promise<boolean> {
     const before = this.#known;
     const metadata = { ...(before?.metadata ?? this.#options.name), annotations: this.#annotationsFor(next) };
@@ -147,7 +155,10 @@ export class SharedLease {
     return shares.operators.includes(lease?.spec?.holderIdentity ?? '') ? shares : noShares;
   }
 
-  /** `before`: what was known when the request was sent. Calls overlap, so an answer may be older than the last one. */
+  /**
+   * `before`: the Lease as known when the request was sent. Calls overlap, so a response may be older than the previous
+   * one.
+   */
   #see(lease: LeaseObject | undefined, before: LeaseObject | undefined): void {
     const versions = [lease?.metadata.resourceVersion, this.#known?.metadata.resourceVersion] as const;
     if (this.#known !== before && !isLaterVersion(...versions)) return;

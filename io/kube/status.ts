@@ -1,3 +1,4 @@
+// Updates the status subresource of a Kubernetes object with a JSON patch, under optimistic concurrency.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { fieldManager } from './apply.ts';
 import type { KubeClient } from './client.ts';

@@ -1,3 +1,4 @@
+// Get, create, patch and delete for single Kubernetes objects, on top of `KubeClient`.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import type { KubeClient } from './client.ts';
 import { isKubeError } from './kube-error.ts';
@@ -12,7 +13,7 @@ export function parseObject(resource: Resource, text: string): KubeObject {
   return withoutManagedFields((resource.keepsNumberText === true ? parseJson(text) : JSON.parse(text)) as KubeObject);
 }
 
-/** Also drops the default status of a Workflow, which only says that it has none yet. */
+/** Removes `managedFields`, and also the default status of a Workflow, which only says that it has none yet. */
 export function withoutManagedFields<T extends KubeObject>(object: T): T {
   const { status = {} } = object as { readonly status?: { readonly observedGeneration?: unknown } };
   if (status.observedGeneration === 0 && Object.keys(status).length === 1) Reflect.deleteProperty(object, 'status');
@@ -49,7 +50,10 @@ export async function readClusterObject<T extends KubeObject>(
   }
 }
 
-/** With `Strict`, a field that the cluster does not know is refused, as kubectl does it. Otherwise it is dropped. */
+/**
+ * Creates an object. With `Strict`, a field that the cluster does not know is an error, as with kubectl. Otherwise it
+ * is dropped.
+ */
 export async function createObject<T extends KubeObject>(
   client: KubeClient,
   resource: Resource,

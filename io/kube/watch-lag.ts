@@ -1,8 +1,9 @@
 import { isLaterVersion, type KubeObject } from './object.ts';
 
 /**
- * Measures how much later a watch reports our own write than the API server answered it. Both times come from our own
- * clock. One write is followed at a time, so a watch that is far behind costs no memory.
+ * Measures the lag of a Kubernetes watch for metrics: the time from the response to our own write until the watch
+ * reports that write. Both times come from our own clock. One write is tracked at a time, so a watch that is far behind
+ * costs no memory.
  */
 export class WatchLag {
   readonly #nowMs: () => number;
@@ -14,14 +15,14 @@ export class WatchLag {
     this.#report = report;
   }
 
-  /** `isNew` is false if the watch was faster than the answer. */
+  /** Starts a measurement. `isNew` is false if the watch was faster than the response. */
   wrote({ metadata }: KubeObject, isNew: boolean): void {
     if (this.#awaited !== undefined) return;
     if (isNew) this.#awaited = { written: metadata, atMs: this.#nowMs() };
     else this.#report(0);
   }
 
-  /** The watch or list of one namespace, or of all, has come as far as this version. */
+  /** Records that the watch or list of one namespace, or of all, has reached this resourceVersion. */
   reached(namespace: string | undefined, version: string | undefined): void {
     if (this.#awaited === undefined) return;
     const { written, atMs } = this.#awaited;

@@ -1,3 +1,5 @@
+// An inactivity timeout for Kubernetes watches. `Reflector` uses it to detect a connection that has died without an
+// error.
 import type { Timers } from '#core/base/timers.ts';
 
 export interface WatchSilence {
@@ -6,7 +8,7 @@ export interface WatchSilence {
   readonly stop: () => void;
 }
 
-/** Its signal aborts when `heard` was not called for `inactivityMs`. */
+/** Starts a watchdog, whose signal aborts when it was not reset for `inactivityMs`. */
 export function watchSilence(timers: Timers, inactivityMs: number): WatchSilence {
   const controller = new AbortController();
   let heardAtMs = timers.nowMs();

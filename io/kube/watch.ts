@@ -1,3 +1,5 @@
+// Opens one watch on a Kubernetes resource and parses its stream into events. `reflector.ts` handles reconnecting and
+// relisting.
 import type { KubeClient } from './client.ts';
 import { errorOfAnswer } from './kube-error.ts';
 import type { ListScope } from './list.ts';

@@ -1,3 +1,5 @@
+// Stores the logs of task attempts in Redis, so that users can read them after the pod is gone. Workers write them, and
+// the data API reads them by task id. `write-logs.lua` enforces the limits of size and age.
 import type { Redis } from 'ioredis';
 import { decodeKeptLog, type KeptLog } from '#core/logs/kept-log.ts';
 import type { IdRange } from '#core/logs/id-ranges.ts';
@@ -6,13 +8,13 @@ import { answered } from '../brokers/redis/answered.ts';
 import { isNotPermitted } from '../redis/not-permitted.ts';
 import { redisScript } from '../redis/redis-script.ts';
 
-/** Below the prefix of the results, in the order of `write-logs.lua`. */
+/** Keys under the result prefix, in the order in which `write-logs.lua` expects them. */
 export const logKeys = ['texts', 'index', 'sizes', 'ages'].map((part) => `arp:logs:{namespace}:${part}`);
 
 const writeLogs = redisScript(writeLogsLua);
 const trimLogs = redisScript(trimLogsLua);
 
-/** The kept logs of one namespace, in the Redis of the results. Throws `BrokerUnavailable`. */
+/** The stored logs of one namespace, in the results Redis. Its methods throw `BrokerUnavailable`. */
 export class KeptLogs {
   readonly #client: Redis;
   readonly #keys: readonly string[];
@@ -23,7 +25,10 @@ export class KeptLogs {
     this.#keys = logKeys.map((key) => prefix + key.replace('{namespace}', namespace));
   }
 
-  /** A log without text removes what was saved while its attempt ran. Resolves to false if Redis is too full for logs. */
+  /**
+   * Stores logs. One without text deletes what was saved while its attempt ran. Resolves to false if Redis is too full
+   * for logs.
+   */
   async write(logs: readonly KeptLog[]): Promise<boolean> {
     const args = logs.flatMap((log) => [log.id, log.task, log.beganAtMs, log.state, log.text && JSON.stringify(log)]);
     return (await answered(writeLogs.run(this.#client, this.#keys, [...(await this.#readMemory()), ...args]))) === 1;
@@ -33,10 +38,11 @@ export class KeptLogs {
     while ((await answered(trimLogs.run(this.#client, this.#keys, [ageMs]))) !== 0);
   }
 
-  /** `maxmemory` and `used_memory`, each empty if the server does not give it to this account. */
+  /** Reads `maxmemory` and `used_memory`. Each is empty if the server does not reveal it to this account. */
   async #readMemory(): Promise<readonly string[]> {
     const reading = this.#client.info('memory').catch((error: unknown) => {
-      // After a passing error, such as BUSY, the bound for an unknown limit would delete logs that have room.
+      // A transient error, such as BUSY, must not count as an unknown limit: the script would then delete logs that
+      // fit.
       if (isNotPermitted(error) || /unknown command/i.test((error as Error).message)) return '';
       throw error;
     });
@@ -44,7 +50,7 @@ export class KeptLogs {
     return [/^maxmemory:(\d+)/m, /^used_memory:(\d+)/m].map((field) => field.exec(info)?.[1] ?? '');
   }
 
-  /** The `most` latest logs of the tasks with these ids, or of all tasks. */
+  /** Returns up to `most` of the latest logs of the tasks with these ids, or of all tasks. */
   async read(ranges: readonly IdRange[] | undefined, most: number): Promise<readonly KeptLog[]> {
     const [texts = '', , , ages = ''] = this.#keys;
     const entries = await (ranges

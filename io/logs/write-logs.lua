@@ -4,15 +4,16 @@
 -- its JSON. Without JSON, what was saved while the attempt ran is removed. Returns 0 if Redis is too full for logs.
 --include log-index.lua
 
--- Results come first: logs take a twentieth of the memory at most, and none of its last tenth.
+-- Results have priority: logs use at most a twentieth of the memory, and none of its last tenth.
 local maxmemory, used = tonumber(ARGV[1]), tonumber(ARGV[2]) or 0
 local isFull = (maxmemory or 0) > 0 and used > maxmemory * 0.9
--- A server that does not name its limit has at least the memory in use, and at least the 30 MB of Redis Cloud's smallest plan.
+-- If the server does not report its limit, assume the memory in use, and at least the 30 MB of Redis Cloud's smallest
+-- plan.
 local limit = maxmemory or math.max(used, 30000000)
 local mostBytes = LOG_NAMESPACE_BYTES
 if limit > 0 then mostBytes = math.min(mostBytes, limit / 20) end
 
--- A Redis that evicts keys may have taken one of the four.
+-- A Redis with an eviction policy may have deleted one of the four keys.
 if redis.call('EXISTS', texts, index, sizes, ages) < 4 then redis.call('DEL', texts, index, sizes, ages) end
 
 for at = 3, #ARGV, 5 do
@@ -33,7 +34,8 @@ end
 
 dropOlderThan(LOG_AGE_MS)
 
--- The group that has most gives up its oldest, so a flood of one task does not push out the one failure of another.
+-- Evict the oldest log of the largest group, so that a flood from one task does not push out the only failure of
+-- another.
 for _ = 1, 2000 do
   if (tonumber(redis.call('HGET', texts, 'bytes')) or 0) <= mostBytes then break end
   local group = redis.call('ZREVRANGE', sizes, 0, 0)[1]

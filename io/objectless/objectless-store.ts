@@ -1,9 +1,12 @@
+// The interfaces of the store of CanvasRuns: runs of sent canvases that have no Workflow object in Kubernetes. Each run
+// is in one of three lists (live, succeeded, failed). Only the operator writes runs; the data API reads them and leaves
+// requests, such as to cancel.
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { RecordStore } from '../sent-canvases/record-store.ts';
 import type { ObjectlessRequest, ShelfPage } from './run-queries.ts';
 import type { ReleasedSmallStore } from './released-small-runs.ts';
 
-/** `Failed` has every end but success. */
+/** `Failed` holds every outcome other than success. */
 export const shelves = ['Live', 'Succeeded', 'Failed'] as const;
 export type Shelf = (typeof shelves)[number];
 
@@ -13,53 +16,61 @@ export interface Asked {
 }
 
 export interface ShelvedRun {
-  /** When it came to its shelf, in milliseconds since 1970. */
+  /** When the run entered its list, in milliseconds since 1970. */
   readonly atMs: number;
-  /** Its spec has only the keys that may change. */
+  /** Its spec has only the mutable keys. */
   readonly run: ObjectlessRun;
 }
 
-/** The runs without an object that came through one connection of one namespace. Methods throw `BrokerUnavailable`. */
+/** Reads the CanvasRuns of one connection in one namespace. Methods throw `BrokerUnavailable`. */
 export interface ObjectlessReader {
-  /** The latest first. Of those that came at the same moment, the greater name is the first. */
+  /** Returns a page of a list, latest first. Ties are broken by name, the greater one first. */
   list(shelf: Shelf, page: ShelfPage): Promise<readonly ShelvedRun[]>;
   counts(): Promise<Readonly<Record<Shelf, number>>>;
   read(name: string): Promise<ObjectlessRun | undefined>;
-  /** The canvas of a run, if it is too large for an object. It stays when the run gets its Workflow. */
+  /**
+   * Returns a run's offloaded canvas, one that is too large for an object. It stays when the run is promoted to a
+   * Workflow.
+   */
   apart(uid: string): Promise<string | undefined>;
   /** Leaves a request for the operator. False if there is no such run. */
   ask(name: string, request: ObjectlessRequest): Promise<boolean>;
 }
 
 export type ObjectlessWrite =
-  /** Refused if a run or a record has the name, or if one of the last `rememberedNames` runs had it within `rememberedMs`. */
+  /**
+   * Adds a new run. Refused if a run or a worker-driven run's record has the name, or if one of the last
+   * `rememberedNames` runs had it within `rememberedMs`.
+   */
   | { readonly is: 'Add'; readonly run: ObjectlessRun; readonly apart?: string | undefined }
-  /** Makes a run live, whatever the store has of it. */
+  /** Writes a run as live, whatever the store has under its name. */
   | { readonly is: 'Restore'; readonly run: ObjectlessRun }
-  /** Replaces the record of a worker-driven run, which refuses all claims from then on. Refused if there is none. */
+  /**
+   * Replaces the record of a worker-driven run, whose claims are refused from then on. Refused if there is no record.
+   */
   | { readonly is: 'Adopt'; readonly run: ObjectlessRun; readonly apart?: string | undefined }
-  /** Makes a live run of a small run of 0.4.0. Refused unless that has this state. */
+  /** Converts a legacy small run of 0.4.0 into a live run. Refused unless it still has this state. */
   | { readonly is: 'TakeOver'; readonly run: ObjectlessRun; readonly state: string }
-  /** Replaces what may change of a live run. */
+  /** Replaces the mutable part of a live run. */
   | { readonly is: 'Change'; readonly run: ObjectlessRun }
-  /** Moves a run to the shelf for its end. */
+  /** Moves a run to the list for its outcome. */
   | { readonly is: 'End'; readonly run: ObjectlessRun; readonly expiresAtMs: number }
-  /** Its name is free at once. */
+  /** Deletes a run, and frees its name immediately. */
   | { readonly is: 'Remove'; readonly name: string }
   | ({ readonly is: 'Answer' } & Asked);
 
 export interface ObjectlessChange {
-  /** The revision that the store must have. It is empty in a store that was never written. */
+  /** The revision that the store must have. It is empty for a store that was never written. */
   readonly from: string;
-  /** The revision afterwards: a text that was never used before. */
+  /** The new revision, which must never have been used before. */
   readonly to: string;
   readonly nowMs: number;
   readonly writes: readonly ObjectlessWrite[];
 }
 
 /**
- * A message stays in its queue until its run is stored, so it may be read again when the run has ended and is gone. Its
- * name is remembered for that.
+ * A canvas message stays in its queue until its run is stored, so it may be read again after the run has ended and was
+ * deleted. Recent names are remembered so that it does not run twice.
  */
 export const rememberedNames = 10_000;
 export const rememberedMs = 24 * 3_600_000;
@@ -68,44 +79,49 @@ export interface ShelfBounds {
   readonly nowMs: number;
   readonly succeeded: number;
   readonly failed: number;
-  /** Of the texts of all runs together. Live runs count, and are never dropped. */
+  /** Maximum size of all runs' texts together. Live runs count, but are never deleted. */
   readonly bytes: number;
 }
 
-/** So many runs are dropped in one call, so that Redis is not held up. */
+/** Maximum number of runs that one call deletes, so that Redis is not blocked. */
 export const droppedAtOnce = 500;
 
-/** So many of the ended runs that are owed a Workflow are named at one look. */
+/** Maximum number of ended runs that one poll reports as waiting for their promised Workflow. */
 export const owedAtOnce = 50;
 
 export interface ShelfLook {
   readonly revision: string;
-  /** Whether there are records of worker-driven runs, and small runs of 0.4.0. */
+  /** Whether there are records of worker-driven runs, and legacy small runs of 0.4.0. */
   readonly hasRecords: boolean;
   readonly hasReleased: boolean;
-  /** Some of the open requests. */
+  /** Some of the pending requests. */
   readonly asked: readonly Asked[];
-  /** The names of the oldest ended runs that are owed a Workflow. */
+  /** The names of the oldest ended runs that still wait for their promised Workflow. */
   readonly owed: readonly string[];
 }
 
-/** The operator's side. Only one operator writes: each change names the revision on which it builds. */
+/**
+ * The operator's view of the store. Only one operator can write, because each transaction names the revision that it
+ * builds on.
+ */
 export interface ObjectlessStore extends ObjectlessReader {
   readonly records: RecordStore;
-  /** Absent in a store that no release has written. */
+  /** The legacy small runs of 0.4.0. Absent in a store that no released version has written. */
   readonly released?: ReleasedSmallStore;
-  /** Tells the stores of two namespaces apart that have had the same name. */
+  /** Distinguishes the stores of two namespaces that have had the same name. */
   readonly namespaceUid?: string;
-  /** The live runs of the engine, the oldest first. If the store changes meanwhile, the revision is outdated. */
+  /** Loads the engine's live runs, oldest first. If the store changes meanwhile, the returned revision is outdated. */
   load(): Promise<{ readonly revision: string; readonly runs: readonly ObjectlessRun[] }>;
-  /** Makes all writes in their order, or none. Gives the indexes of the refused ones. */
+  /** Applies the writes in order, or none if the revision is outdated. Returns the indexes of the refused ones. */
   write(change: ObjectlessChange): Promise<{ readonly refused: readonly number[] } | 'Outdated'>;
   look(): Promise<ShelfLook>;
-  /** Drops the oldest ended runs beyond the bounds, and expired ones, with their tasks. Gives their number. */
+  /**
+   * Deletes expired runs and the oldest ended runs beyond the limits, with the state of their tasks. Returns how many.
+   */
   trim(bounds: ShelfBounds): Promise<number>;
   /** The UIDs of all runs, live or ended. */
   uids(): Promise<readonly string[]>;
-  /** The UIDs of the runs whose canvas is kept apart. */
+  /** The UIDs of the runs whose canvas is offloaded. */
   apartUids(): Promise<readonly string[]>;
   removeApart(uid: string): Promise<void>;
 }

@@ -1,15 +1,17 @@
+// Serializes a CanvasRun for its store as two JSON texts: the head, which is rewritten on each change, and the spec
+// with the canvas, which is written once.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { mutableSpecKeys } from '#core/resources/workflow.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The head of a run has everything that changes, and that lists show. Its spec, with the canvas, is written once. */
+/** The head has everything that can change, and everything that lists show. */
 export function headText(run: ObjectlessRun): string {
   return stringifyJson(abridged(run));
 }
 
-/** The run with only those keys of its spec that may change. */
+/** Returns the run with only the mutable keys of its spec. */
 export function abridged(run: ObjectlessRun): ObjectlessRun {
   const spec: Record<string, unknown> = {};
   for (const key of mutableSpecKeys) if (key in (run.spec as Fields)) spec[key] = (run.spec as Fields)[key];
@@ -20,7 +22,7 @@ export function specText({ spec }: ObjectlessRun): string {
   return stringifyJson(spec);
 }
 
-/** Undefined for anything that `headText` has not made. Whoever owns the Redis may have written there. */
+/** Returns undefined for anything that `headText` did not produce, since the owner of the Redis can write anything. */
 export function parseRun(head: string | null | undefined, spec?: string): ObjectlessRun | undefined {
   try {
     const run = parseJson(head ?? '') as ObjectlessRun;

@@ -1,5 +1,5 @@
-// Reads the live small runs that operators of 0.4.0 drove in a loop of their own. Nothing writes such records any more:
-// readers show them until the operator has handed them to the engine.
+// Upgrade support: reads the live small runs that operators of version 0.4.0 stored in a format of their own, outside
+// the engine. Nothing writes such records any more. Readers show them until the operator has moved them to the engine.
 import type { JsonText } from '#core/base/json-text.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { planVersion } from '#core/canvas/plan.ts';
@@ -11,7 +11,7 @@ import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { outlinedSpec, sentCanvasIn } from '../compression/packed-canvas.ts';
 import { parseRun } from './objectless-text.ts';
 
-/** Stands before the head of such a run. */
+/** The prefix of such a run's stored head. */
 export const smallMark = 'small ';
 
 export interface SmallRecord {
@@ -28,10 +28,10 @@ export interface SmallRecord {
 
 /** Methods throw `BrokerUnavailable`. */
 export interface ReleasedSmallStore {
-  /** The records of up to `count` runs, the oldest first, after skipping `offset`. */
+  /** The records of up to `count` runs, oldest first, after skipping `offset`. */
   scanSmall(offset: number, count: number): Promise<readonly SmallRecord[]>;
   readSmall(name: string): Promise<SmallRecord | undefined>;
-  /** Deletes their numbers of held tasks, for which pools would scale for ever. */
+  /** Deletes their backlog counts, for which pools would otherwise stay scaled up forever. */
   clearSmallLedger(): Promise<void>;
 }
 
@@ -55,13 +55,13 @@ interface StoredState {
 
 export interface SmallState extends RunDetails {
   readonly stored: StoredRun;
-  /** Redis had lost the run, and with it what was in flight. The engine has to begin a new round. */
+  /** Redis had lost the run, including what was in flight. The engine has to begin a new round. */
   readonly isLost: boolean;
   /** When its next task is due. Undefined while a task is in flight. */
   readonly dueAtMs: number | undefined;
 }
 
-/** Undefined for a damaged text, and for a run that another version has planned. */
+/** Returns undefined for corrupt text, and for a run with another plan version. */
 export function parseSmallState({ uid, state }: Pick<SmallRecord, 'uid' | 'state'>): SmallState | undefined {
   try {
     const { rev, plan, at, slots, kept, outbox = [], waits, ...more } = JSON.parse(state) as StoredState;
@@ -81,7 +81,9 @@ export function parseSmallState({ uid, state }: Pick<SmallRecord, 'uid' | 'state
   }
 }
 
-/** Such a run as readers get it. Undefined for what no operator has written. */
+/**
+ * Converts a legacy record into the CanvasRun that readers see. Undefined for a record that no operator has written.
+ */
 export function shownSmallRun(record: SmallRecord, nowMs: number): ObjectlessRun | undefined {
   const [run, state] = [parseRun(record.head, record.spec), parseSmallState(record)];
   if (run === undefined || state === undefined) return undefined;

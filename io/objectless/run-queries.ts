@@ -1,6 +1,7 @@
-// How callers page through runs without an object, and what they may ask for. Both stores of such runs share these.
+// Pagination and request types for CanvasRuns (runs of sent canvases that have no Workflow object), shared by the
+// stores in Redis and in memory.
 
-/** What a user may ask of a run without an object. */
+/** What a user may request for a CanvasRun. `Workflow` promotes it to a Workflow object. */
 export const objectlessRequests = ['Workflow', 'Cancel', 'Retry'] as const;
 export type ObjectlessRequest = (typeof objectlessRequests)[number];
 
@@ -14,11 +15,11 @@ export function oldestFirst(one: ShelfMark, other: ShelfMark): number {
 }
 
 export interface ShelfPage {
-  /** The last run of the page before. */
+  /** The last run of the previous page. */
   readonly after?: ShelfMark | undefined;
   readonly most: number;
-  /** Leaves the small runs out, each of which has to be planned to be listed. Default false. */
+  /** Omits legacy small runs, each of which has to be planned to be listed. Default false. */
   readonly skipsSmall?: boolean;
-  /** Leaves out the small runs whose head lacks this text, which is in lower case. Default: none. */
+  /** Omits the legacy small runs whose head lacks this lower-case text. Default: none is omitted. */
   readonly smallWith?: string | undefined;
 }

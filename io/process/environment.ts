@@ -1,3 +1,6 @@
+// Parses and validates the environment variables that configure Arpeggio's programs: object names, lists, booleans,
+// ports and log levels.
+
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error';
 
 /** A variable of the environment has an invalid value. The message names the variable. */

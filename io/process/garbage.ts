@@ -1,14 +1,15 @@
+// Forces a full garbage collection, so that an idle program returns unused memory to the system.
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
 /** By then the first pass over all objects is done. */
 const AFTER_MS = 5_000;
-/** A larger heap would stop the process for too long, and belongs to a program with work, which V8 collects anyway. */
+/** Collecting a larger heap would pause the process for too long. Such a program is busy, so V8 collects it anyway. */
 const MOST_HEAP_BYTES = 64 * 1024 * 1024;
 
 /**
- * Gives the memory that was needed only for starting back to the system. V8 does that after a full collection, and an
- * idle program allocates too little ever to cause one.
+ * Releases the memory that was needed only for startup. V8 does that after a full collection, and an idle program
+ * allocates too little ever to cause one.
  */
 export function shedStartUpGarbage(afterMs: number = AFTER_MS): void {
   setTimeout(shedGarbage, afterMs).unref();

@@ -1,3 +1,4 @@
+// The HTTP server for the kubelet's liveness and readiness probes.
 import { openHttpServer, type RunningServer } from './http-server.ts';
 
 export interface HealthOptions {
@@ -8,7 +9,7 @@ export interface HealthOptions {
   readonly isReady: () => boolean;
 }
 
-/** Answers the kubelet: `/healthz` and `/readyz` with 200 or 503, anything else with 404. */
+/** Responds to `/healthz` and `/readyz` with 200 or 503, and to anything else with 404. */
 export function openHealthServer(options: HealthOptions): Promise<RunningServer> {
   const checks: Readonly<Record<string, () => boolean>> = { '/healthz': options.isHealthy, '/readyz': options.isReady };
   return openHttpServer(options.port, (request, response) => {

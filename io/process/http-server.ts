@@ -1,3 +1,4 @@
+// Starts and stops a plain HTTP server, such as those for health probes and metrics.
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
@@ -6,7 +7,7 @@ export interface RunningServer {
   close(): Promise<void>;
 }
 
-/** Serves plain HTTP on all addresses of the pod. Port 0 is any free one. */
+/** Listens on all addresses of the pod. Port 0 picks a free one. */
 export async function openHttpServer(port: number, answer: RequestListener): Promise<RunningServer> {
   const server = createServer(answer);
   await listen(server, port);

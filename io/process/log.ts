@@ -1,3 +1,5 @@
+// The structured logger (pino) of Arpeggio's programs. Errors are redacted, so that task arguments and passwords do not
+// reach the log.
 import { destination, pino } from 'pino';
 import type { Log } from '#core/base/log.ts';
 import { plainJson } from '#core/base/plain-text.ts';

@@ -1,10 +1,12 @@
+// Process lifecycle for the programs that run in the cluster: reading the configuration, logging unhandled errors, and
+// graceful shutdown on SIGTERM.
 import type { Log } from '#core/base/log.ts';
 import { ConfigError } from './environment.ts';
 
 /** The process exits if stopping takes longer than this. Otherwise the kubelet would kill it. */
 const stopWithinMs = 20_000;
 
-/** Reads the settings from the environment. Ends the process with a sentence if one of them is wrong. */
+/** Parses the configuration from the environment. If it is invalid, prints the reason and exits with code 2. */
 export function configOrExit<T>(parse: (environment: NodeJS.ProcessEnv) => T): T {
   try {
     return parse(process.env);
@@ -15,7 +17,7 @@ export function configOrExit<T>(parse: (environment: NodeJS.ProcessEnv) => T): T
   }
 }
 
-/** Logs failures that nobody handled. */
+/** Logs unhandled rejections and uncaught exceptions, and exits after the latter. */
 export function logFailures(log: Log): void {
   process.on('unhandledRejection', (error) => {
     // A single unhandled promise does not damage the state of other work, so the process goes on.
@@ -27,7 +29,7 @@ export function logFailures(log: Log): void {
   });
 }
 
-/** Stops in order when the kubelet or a user asks for it. Until this is called, a signal ends the process at once. */
+/** Shuts down gracefully on SIGTERM or SIGINT. Until this is called, a signal ends the process immediately. */
 export function stopOnSignal(log: Log, stop: () => Promise<void>): void {
   for (const name of ['SIGTERM', 'SIGINT'] as const) {
     process.once(name, () => {

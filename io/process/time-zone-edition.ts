@@ -1,11 +1,16 @@
+// Makes the operator use the newer of two time zone databases: Node's built-in one, and one that an administrator
+// mounted. Schedules depend on it.
 import { spawnSync } from 'node:child_process';
 
-/** Such as `2026c`: that of the file in `ICU_TIMEZONE_FILES_DIR`, or else Node's own. Empty if the file is broken. */
+/**
+ * The tzdata version in use, such as `2026c`: that of the file in `ICU_TIMEZONE_FILES_DIR`, or else Node's own. Empty
+ * if the file is corrupt.
+ */
 export const timeZoneEdition: string = process.versions['tz'] ?? '';
 
 /**
- * Node takes the time zones that an administrator supplied even if its own are newer, and knows no zone at all if the
- * file is broken. It has read them before our first line runs, so the program then begins again without them.
+ * Node uses the mounted data even if its own is newer, and knows no zone at all if the file is corrupt. It has loaded
+ * the data before our first line runs, so in those cases the program re-executes itself without it.
  */
 export function keepNewestTimeZones(warn: (text: string) => void): void {
   const { ICU_TIMEZONE_FILES_DIR: folder = '', ...env } = process.env;

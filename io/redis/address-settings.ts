@@ -1,16 +1,17 @@
+// Builds the ioredis options for a Redis address, either a single server or a master that is found through Sentinel.
 import type { RedisOptions } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import type { Guard } from './guarded-connector.ts';
 import { sentinelConnector } from './sentinel-connector.ts';
 import { serverSettings, type ServerSettings } from './server-settings.ts';
 
-/** What a server answers that was the master until now. */
+/** The errors with which a server replies once it is no longer the master. */
 export const demoted = /\b(READONLY|UNBLOCKED)\b/;
 
 /**
- * The address and account for a client. With Sentinels, each connection asks them for the master, and a server that is no
- * longer the master is left with its first refusal. The refused command is not repeated. `now` has the account and the
- * authority for the next connection, if they may change.
+ * With Sentinel, each new connection looks up the master, and the client reconnects at the first error from a demoted
+ * master. The rejected command is not retried. `now` supplies the credentials and CA for the next connection, if they
+ * can change.
  */
 export function settingsFor(
   address: RedisAddress,

@@ -1,14 +1,15 @@
+// Limits the size of replies from Redis, so that a broken or hostile server cannot exhaust the memory of the process.
 import type { Redis } from 'ioredis';
 
-/** A server's answer does not end, or is longer than the client can hold. */
+/** A server's reply does not end, or is larger than the client can hold. */
 export class ReplyTooLong extends Error {
   override readonly name = 'ReplyTooLong';
   readonly code = 'EREPLYTOOLONG';
 }
 
 /**
- * Breaks a client's connection when one answer, or one message of a subscription, exceeds `mostBytes`. The parser would
- * otherwise collect any amount of data until the answer is complete.
+ * Closes a client's connection when one reply or pub/sub message exceeds `mostBytes`. The parser would otherwise buffer
+ * any amount of data until the reply is complete.
  */
 export function boundReplies(client: Redis, mostBytes: number): void {
   let bytes = 0;
@@ -21,8 +22,8 @@ export function boundReplies(client: Redis, mostBytes: number): void {
   client.on('connect', () => {
     begin();
     const { stream } = client;
-    // One of these listeners runs before the client's parser, the other after it. If the oldest open command differs
-    // between them, it got its answer.
+    // One of these listeners runs before the client's parser, the other after it. If the oldest pending command differs
+    // between them, it got its reply.
     stream.prependListener('data', () => {
       asked = client.commandQueue.peekFront();
     });

@@ -1,10 +1,13 @@
+// Records which Kubernetes namespace owns a Redis database and key prefix, so that two namespaces do not share one by
+// accident. The operator claims it when it opens a connection, and sends heartbeats so that an abandoned claim can be
+// detected.
 import type { Redis } from 'ioredis';
 import { withBoundedWrites, writeBounded } from './full-redis.ts';
 import { redisScript } from './redis-script.ts';
 
 /**
- * A claim of which no operator has reported for so long can be taken over, if this cluster does not have its namespace.
- * Another cluster may have it, and its operator may be down for some hours.
+ * A claim without a heartbeat for this long can be taken over, if this cluster does not have its namespace. The wait is
+ * long because another cluster may have it, and its operator may be down for some hours.
  */
 const ABANDONED_SECONDS = 86_400;
 
@@ -13,7 +16,7 @@ export function claimKey(prefix: string): string {
   return `${prefix}arp:claim`;
 }
 
-/** A hash: the UID of the namespace that holds the claim, and when an operator last reported that the place is in use. */
+/** A hash: the UID of the namespace that holds the claim, and the time of the last heartbeat. */
 export function claimUseKey(prefix: string): string {
   return `${prefix}arp:claim:use`;
 }
@@ -31,8 +34,8 @@ export interface Claimant {
 }
 
 /**
- * Reports that the place is in use. Claims it again if the claim is gone: Redis lost it, or a namespace that shared the
- * place was deleted. KEYS: the claim, its use. ARGV: namespace, UID.
+ * Records a heartbeat. Claims the location again if the claim is missing: Redis lost it, or a namespace that shared the
+ * location was deleted. KEYS: the claim, the heartbeat. ARGV: namespace, UID.
  */
 const report = redisScript(
   withBoundedWrites(`
@@ -44,7 +47,7 @@ return 1
 `),
 );
 
-/** Returns the UID of the holder if nobody has reported for a time. KEYS: the use. ARGV: seconds. */
+/** Returns the holder's UID if the last heartbeat is too old. KEYS: the heartbeat. ARGV: the maximum age in seconds. */
 const findAbandoned = redisScript(`
 local uid, at = unpack(redis.call('HMGET', KEYS[1], 'uid', 'at'))
 return at and redis.call('TIME')[1] - at > tonumber(ARGV[1]) and uid
@@ -71,13 +74,13 @@ export async function reportClaim({ redis, prefix }: ClaimedPlace, { namespace, 
   await report.run(redis, [claimKey(prefix), claimUseKey(prefix)], [namespace, uid]);
 }
 
-/** The UID of the namespace whose claim nobody seems to use any more. Undefined if the place is in use. */
+/** The UID of the namespace whose claim seems abandoned. Undefined if the location is in use. */
 export async function abandonedBy({ redis, prefix }: ClaimedPlace): Promise<string | undefined> {
   const uid = (await findAbandoned.run(redis, [claimUseKey(prefix)], [ABANDONED_SECONDS])) as string | null;
   return uid === null || uid === '' ? undefined : uid;
 }
 
-/** Ends the claim of a namespace, if it still holds it. */
+/** Releases the claim of a namespace, if it still holds it. */
 export async function endClaim({ redis, prefix }: ClaimedPlace, namespace: string): Promise<void> {
   await end.run(redis, [claimKey(prefix), claimUseKey(prefix)], [namespace]);
 }

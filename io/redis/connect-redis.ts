@@ -1,3 +1,5 @@
+// Opens a Redis client that never reconnects, for owners that must know when their connection is lost. `open-redis.ts`
+// opens the kind that reconnects.
 import { Redis, type RedisOptions } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { settingsFor } from './address-settings.ts';
@@ -6,15 +8,15 @@ import type { Guard } from './guarded-connector.ts';
 
 export interface ConnectRedisOptions {
   readonly address: RedisAddress;
-  /** PEM of the authority that signed the server's certificate. Default: the public ones. */
+  /** PEM of the CA that signed the server's certificate. Default: the public CAs. */
   readonly ca?: string;
   /** The name in `CLIENT LIST`. */
   readonly name: string;
-  /** A command rejects after this time without an answer. */
+  /** A command rejects after this time without a reply. */
   readonly commandTimeoutMs: number;
-  /** A longer answer breaks the connection. Default: any length. */
+  /** A larger reply closes the connection. Default: no limit. */
   readonly mostReplyBytes?: number;
-  /** How to check the addresses that a guarded host name leads to. */
+  /** How to check the addresses to which a guarded host name resolves. */
   readonly guard?: Guard;
 }
 

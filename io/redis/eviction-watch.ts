@@ -1,7 +1,9 @@
+// Detects whether a Redis server may evict keys under memory pressure, or has done so. Eviction silently loses tasks
+// and results, so the operator warns about it.
 import type { Redis } from 'ioredis';
 import { parseInfo, type ServerInfo } from './server-info.ts';
 
-/** A server deletes keys when its memory is full, or has done so. `says` continues a sentence about the server. */
+/** A warning that a server evicts keys. `says` completes a sentence whose subject is the server. */
 export interface Eviction {
   readonly reason: 'RedisMayEvict' | 'KeysEvicted';
   readonly says: string;
@@ -11,7 +13,7 @@ export interface Eviction {
 const rememberedMs = 3_600_000;
 const wayOut = 'set maxmemory-policy to noeviction, and keep caches on another server';
 
-/** Reads from `INFO` whether a server evicts, because managed services forbid `CONFIG`. */
+/** Uses `INFO`, because managed services forbid `CONFIG`. */
 export class EvictionWatch {
   readonly #redis: Redis;
   #info: ServerInfo;
@@ -22,7 +24,9 @@ export class EvictionWatch {
     this.#info = info;
   }
 
-  /** The text holds no count, so that it stays the same while the server goes on evicting. */
+  /**
+   * The current warning, if any. Its text has no count, so that it stays the same while the server goes on evicting.
+   */
   get found(): Eviction | undefined {
     const policy = this.#info.get('maxmemory_policy');
     const mayEvict = policy !== undefined && policy !== 'noeviction' && this.#info.get('maxmemory') !== '0';

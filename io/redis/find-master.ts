@@ -1,3 +1,5 @@
+// Asks the Redis Sentinels for the address of the current master. `sentinel-connector.ts` calls it for each new
+// connection.
 import { Redis } from 'ioredis';
 import { errorText } from '#core/base/error-text.ts';
 import type { SentinelHost, Sentinels } from '#core/connection/sentinels.ts';
@@ -7,14 +9,14 @@ import { describeRedisFailure, NoMaster, type RedisFailure } from './redis-failu
 import { serverSettings } from './server-settings.ts';
 
 const ANSWER_WITHIN_MS = 2_000;
-/** After the first answer, the other Sentinels have this long for theirs. */
+/** After the first reply, how long to wait for the other Sentinels. */
 const OTHERS_WITHIN_MS = 200;
 const MOST_REPLY_BYTES = 1024 * 1024;
 
 export interface MasterPlace {
   readonly host: string;
   readonly port: number;
-  /** The number of the fail-over that made this server the master. It only grows. */
+  /** The config epoch of the failover that made this server the master. It only grows. */
   readonly epoch: number;
 }
 
@@ -23,12 +25,12 @@ interface AskOptions {
   readonly guard?: Guard | undefined;
 }
 
-/** What one Sentinel says of one server: `name`, `ip`, `port`, `flags`, `config-epoch` and more. */
+/** What one Sentinel reports about one master: `name`, `ip`, `port`, `flags`, `config-epoch` and more. */
 type Watched = ReadonlyMap<string, string>;
 
 /**
- * Asks all Sentinels at once where the master is. They may disagree after a partition; the one that knows the latest
- * fail-over is right. Rejects with `NoMaster`, after some four seconds at the latest.
+ * Queries all Sentinels concurrently. They may disagree after a network partition; the one that knows the latest
+ * failover is right. Rejects with `NoMaster`, after about four seconds at the latest.
  */
 export async function findMaster(sentinels: Sentinels, options: AskOptions): Promise<MasterPlace> {
   const watched: Watched[] = [];
@@ -73,7 +75,7 @@ function unknownMaster(name: string, watched: readonly Watched[], failures: read
   return new NoMaster('UnsupportedServer', `the Sentinels know no server named ${name}: ${way}`);
 }
 
-/** Uses the command that Celery's client uses as well, so an account needs no further right. */
+/** Uses the same command as Celery's client, so an account needs no additional permission. */
 async function askSentinel(host: SentinelHost, sentinels: Sentinels, { ca, guard }: AskOptions): Promise<Watched[]> {
   const { username, password, tls } = sentinels;
   const account = { ...(username === undefined ? {} : { username }), ...(password === undefined ? {} : { password }) };

@@ -1,11 +1,13 @@
-// Writes that go on while Redis is full. `bounded-writes.lua` and `reserve.lua` say which kind of write may use which way.
+// Helpers for writes that must succeed even when Redis has reached `maxmemory`. Writes of a bounded total size are
+// always allowed (`bounded-writes.lua`). Work in progress may also use a reserve of memory above the limit
+// (`reserve.lua`).
 import type { Redis } from 'ioredis';
 import { boundedWritesLua, reserveLua, runCommandsLua } from '../brokers/lua-scripts.ts';
 import { redisScript, type ScriptArgument } from './redis-script.ts';
 
 export type RedisCommand = readonly [name: string, key: string, ...args: ScriptArgument[]];
 
-/** The share of the reserve that new runs may use. The rest is for finishing them. */
+/** The fraction of the reserve that new runs may use. The rest is for finishing them. */
 export const ADMISSION_SHARE = 0.5;
 
 const runCommands = redisScript(runCommandsLua);
@@ -20,17 +22,17 @@ export function withBoundedWrites(source: string, key = 'KEYS[1]'): string {
   return `${boundedWritesLua}allowBoundedWrites(${key})\n${source}`;
 }
 
-/** Lets a script run in a full Redis until `share` of the reserve is used. */
+/** Lets a script run in a full Redis until this fraction of the reserve is used. */
 export function withReserve(source: string, key = 'KEYS[1]', share = 1): string {
   return `${reserveLua}useReserve(${key}, ${share})\n${source}`;
 }
 
-/** Runs commands in one step, however full Redis is. Resolves to their replies. */
+/** Runs commands atomically, however full Redis is. Resolves to their replies. */
 export function writeBounded(client: Redis, commands: readonly RedisCommand[], key?: string): Promise<unknown[]> {
   return run('Bounded', client, commands, key);
 }
 
-/** Runs commands in one step, unless Redis is full and has used its reserve. */
+/** Runs commands atomically, unless Redis is full and has used up its reserve. */
 export function writeWithReserve(client: Redis, commands: readonly RedisCommand[]): Promise<unknown[]> {
   return run('Reserve', client, commands);
 }

@@ -1,8 +1,8 @@
 import type { Redis } from 'ioredis';
 
 /**
- * Lets the commands of one turn of the event loop share a system call, which costs client and server more than a small
- * command does. The first command of a turn is sent at once, so a lone one never waits.
+ * Makes a Redis client send the commands of one event loop iteration in one socket write, because a system call costs
+ * client and server more than a small command does. The first command is sent immediately, so a lone one never waits.
  */
 export function gatherWrites(client: Redis): void {
   const send = client.sendCommand.bind(client);

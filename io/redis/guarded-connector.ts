@@ -1,17 +1,19 @@
+// Protects against server-side request forgery (SSRF): a host name from a user's connection Secret must not resolve to
+// a special address, such as one of this machine. The check is part of the socket's DNS lookup.
 import { lookup as resolve, type LookupAddress, type LookupOptions } from 'node:dns';
 import { connect, isIP, type LookupFunction } from 'node:net';
 import { connect as connectTls, type ConnectionOptions } from 'node:tls';
 import { AbstractConnector, type RedisOptions } from 'ioredis';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
 
-/** A host name leads to an address to which its author may not direct this program. */
+/** A host name resolves to an address to which its author may not direct this program. */
 export class AddressNotAllowed extends Error {
   override readonly name = 'AddressNotAllowed';
   readonly code = 'EADDRNOTALLOWED';
 }
 
 export interface Guard {
-  /** How names are resolved. Default: the system's way. */
+  /** Resolves host names. Default: the system's resolver. */
   readonly resolve?: (
     name: string,
     options: LookupOptions & { readonly all: true },
@@ -22,8 +24,8 @@ export interface Guard {
 }
 
 /**
- * Resolves names for a socket and checks the addresses. The socket connects to exactly the addresses that were checked,
- * so a name that changes its answer between check and connection gains nothing.
+ * Returns a DNS lookup for sockets that filters out refused addresses. The socket connects to exactly the addresses
+ * that were checked, which defeats DNS rebinding.
  */
 export function guardedLookup({ resolve: find = resolve, isRefused = isSpecialAddress }: Guard = {}): LookupFunction {
   return (name, options, done) => {
@@ -43,9 +45,7 @@ function refusal(name: string, addresses: readonly LookupAddress[]): AddressNotA
   return new AddressNotAllowed(`${name} leads to ${found === '' ? 'no address' : found}`);
 }
 
-/**
- * Opens the sockets of a Redis client whose host must not lead to a special address, such as one of the machine itself.
- */
+/** Returns an ioredis connector that refuses to connect to special addresses. */
 export function guardedConnector(guard: Guard = {}): NonNullable<RedisOptions['Connector']> {
   const { isRefused = isSpecialAddress } = guard;
   const lookup = guardedLookup(guard);

@@ -1,3 +1,6 @@
+// Batches the calls that are made in the same tick into one Redis command or script call, because the socket write
+// costs more than everything else in a small call.
+
 /** A script blocks all other clients of Redis, so one call is kept short. */
 const mostItems = 500;
 const mostCharacters = 1024 * 1024;
@@ -9,19 +12,19 @@ interface Batch<Answer, Item> {
 }
 
 /**
- * Joins the calls that a program makes at the same moment: a write to a socket costs more than all else in a small call.
- * They leave before the event loop goes on, so a lone call does not wait.
+ * Collects items and passes them to one call. The batch is sent before the event loop continues, so a lone item does
+ * not wait.
  */
 export class JoinedCalls<Answer, Item extends string | readonly string[] = string> {
   readonly #call: (items: readonly Item[]) => Promise<Answer>;
   #open: Batch<Answer, Item> | undefined;
 
-  /** `call` must reject, and not throw. */
+  /** `call` must reject on failure, and never throw synchronously. */
   constructor(call: (items: readonly Item[]) => Promise<Answer>) {
     this.#call = call;
   }
 
-  /** Returns the answer for all items of the call, and the place of this one among them. */
+  /** Adds an item. Returns the reply for the whole batch, and the item's index in it. */
   add(item: Item): { readonly answer: Promise<Answer>; readonly at: number } {
     const length = typeof item === 'string' ? item.length : item.reduce((sum, text) => sum + text.length, 0);
     if (this.#open?.items.length === mostItems || (this.#open?.characters ?? 0) + length > mostCharacters) this.flush();
@@ -31,7 +34,7 @@ export class JoinedCalls<Answer, Item extends string | readonly string[] = strin
     return { answer: batch.answer.promise, at: batch.items.push(item) - 1 };
   }
 
-  /** Makes the call now, so that no later command overtakes it. */
+  /** Sends the pending batch now, so that no later command overtakes it. */
   readonly flush = (): void => {
     const batch = this.#open;
     this.#open = undefined;

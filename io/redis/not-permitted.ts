@@ -1,5 +1,5 @@
 /**
- * Refusals for missing rights: for a command, and for a command in a script. Redis up to 7.0 words the latter
+ * Matches the ACL errors of Redis, for a command and for a command in a script. Redis up to 7.0 words the latter
  * differently from Redis 7.2 and Valkey.
  */
 export const notPermitted = /\bNOPERM\b|user executing the script can't|ACL failure in script/;

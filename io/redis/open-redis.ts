@@ -1,3 +1,5 @@
+// Opens a Redis client that reconnects forever but never resends a command, and that picks up rotated credentials.
+// `connect-redis.ts` opens the kind that does not reconnect.
 import { Redis } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { isAccountRefused, type ReadAgain } from '../refused-account.ts';
@@ -7,28 +9,32 @@ import { serverSettings } from './server-settings.ts';
 
 const LONGEST_RETRY_DELAY_MS = 1_000;
 const CONNECT_TIMEOUT_MS = 5_000;
-/** A server that does not answer an open command for this long counts as gone. */
+/** A server that does not reply to a pending command for this long counts as dead. */
 const ANSWER_WITHIN_MS = 15_000;
 
 export interface RedisClientOptions {
   readonly address: RedisAddress;
-  /** PEM of the authority to trust for TLS; the public ones by default. */
+  /** PEM of the CA to trust for TLS. Default: the public CAs. */
   readonly ca?: string | undefined;
   /** The name in `CLIENT LIST`, so that administrators see who is connected. */
   readonly name: string;
-  /** A longer answer or message breaks the connection. Default: any length. */
+  /** A larger reply or message closes the connection. Default: no limit. */
   readonly mostReplyBytes?: number;
-  /** Called for every failed attempt to connect and every break. The message contains no password. */
+  /** Called for every failed attempt to connect and every lost connection. The message contains no password. */
   readonly onError?: (message: string) => void;
-  /** Asked after a refusal only, so that the server and the Secret may change in either order. */
+  /**
+   * Reloads the credentials. Called only after they were rejected, so that the server and the Secret may change in
+   * either order.
+   */
   readonly readAgain?: ReadAgain<RedisAddress>;
 }
 
 /**
- * Opens a client that always reconnects and never repeats a command by itself. When the connection breaks, all open
- * commands reject at once, because nobody knows whether they were performed. Without a connection, commands wait for
+ * Opens a client that always reconnects and never repeats a command by itself. When the connection breaks, all pending
+ * commands reject immediately, because nobody knows whether they were executed. Without a connection, commands wait for
  * the next attempt and reject if it fails (within about 6 s). Blocking commands need their own client and a timeout
- * below 15 s. A server that has become a replica is left, because its address may lead to the new primary by now.
+ * below 15 s. The client disconnects from a server that has become a replica, because its address may lead to the new
+ * master by now.
  */
 export function openRedis({ address, ca, name, mostReplyBytes, onError, readAgain }: RedisClientOptions): Redis {
   let current = { address, ca };

@@ -1,3 +1,5 @@
+// Checks that a connected server is a Redis that Arpeggio can use: recent enough, a master, not a cluster or Sentinel,
+// and able to run scripts across keys. It also reads the server's identity.
 import { createHash } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { serverText, type RedisAddress } from '#core/connection/redis-address.ts';
@@ -8,7 +10,9 @@ import { parseInfo, type ServerInfo } from './server-info.ts';
 
 /** The identity of a Redis server. */
 export interface RedisServer {
-  /** Differs between servers, and changes when one restarts. Without a `run_id` it stands for the address. */
+  /**
+   * Differs between servers, and changes when one restarts. If the server has no `run_id`, it is a hash of the address.
+   */
   readonly runId: string;
   readonly version: string;
   readonly info: ServerInfo;
@@ -33,7 +37,7 @@ export async function probeServer(
 ): Promise<RedisServer> {
   const info = parseInfo(await redis.info());
   const version = info.get('redis_version') ?? '0.0';
-  // Valkey's name for it.
+  // Valkey calls it `server_mode`.
   const mode = info.get('redis_mode') ?? info.get('server_mode');
   if (mode === 'sentinel') throw new UnsupportedServerError(await sentinelText(redis));
   if (mode === 'cluster' || info.get('cluster_enabled') === '1') throw new UnsupportedServerError(clusterText);
@@ -49,18 +53,18 @@ export async function probeServer(
   return { runId: runId === '' ? createHash('sha1').update(serverText(address)).digest('hex') : runId, version, info };
 }
 
-/** A proxy in front of shards may call itself standalone, so only an attempt tells. */
+/** A proxy in front of shards may call itself standalone, so the only way to know is to try. */
 async function probeKeys(redis: Redis, prefix: string): Promise<void> {
   const key = (tag: string): string => `${prefix}arp:probe:{${tag}}`;
   try {
     await spreadScript.run(redis, [key('a'), key('b')], [key('c')]);
   } catch (error) {
-    // The first key that is really needed names a missing right better.
+    // An ACL error is ignored here: the first key that is really needed gives a clearer one.
     if (!isNotPermitted(error)) throw error;
   }
 }
 
-/** The error for a Sentinel. It names what the Sentinel watches. */
+/** The error message for an address that is a Sentinel. It names the masters that the Sentinel monitors. */
 async function sentinelText(redis: Redis): Promise<string> {
   const masters = (await redis.call('SENTINEL', 'MASTERS').catch(() => [])) as readonly (readonly string[])[];
   const names = masters.map((fields) => fields[fields.indexOf('name') + 1]).join(' or ');

@@ -1,3 +1,5 @@
+// A health check that finds out whether a Redis server accepts writes, and if not, why: for example it is full, a
+// replica, or cannot save.
 import type { Redis } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { reserveLua } from '../brokers/lua-scripts.ts';
@@ -5,18 +7,17 @@ import { isRedisFull } from './full-redis.ts';
 import { describeRedisFailure, type RedisFailure } from './redis-failure.ts';
 
 export interface RefusedWrites extends RedisFailure {
-  /** The server lacks only memory, so bounded writes go on. */
+  /** The server is only out of memory, so bounded writes still succeed. */
   readonly isFull: boolean;
-  /** It is full, and work in progress can still use the reserve (`reserve.lua`). */
+  /** The server is full, but work in progress can still use the reserve (`reserve.lua`). */
   readonly hasReserve: boolean;
 }
 
 const probeReserve = `${reserveLua}return useReserve(KEYS[1]) and 1 or 0`;
 
 /**
- * Tests whether a connected server accepts writes. The test command would need memory but changes nothing, so it
- * reaches neither the append-only file nor replicas. Resolves to the reason of a refusal. Rejects if the server does
- * not answer.
+ * The test command would need memory but changes nothing, so it reaches neither the append-only file nor replicas.
+ * Resolves to the reason if writes are refused. Rejects if the server does not reply.
  */
 export async function probeWrites(
   redis: Redis,

@@ -1,4 +1,4 @@
-/** Reads how much memory a Redis server uses, as a whole and for single keys. Both work while it refuses writes. */
+/** Reads how much memory a Redis server uses, in total and for single keys. Both work even while it refuses writes. */
 
 import type { Redis } from 'ioredis';
 import type { MemoryReading } from '#core/connection/redis-memory.ts';

@@ -1,10 +1,12 @@
+// Translates the errors of a Redis connection or command into a reason code and a message that tells the user what to
+// fix.
 import { serverText, type RedisAddress } from '#core/connection/redis-address.ts';
 import { connectFailures, firstErrorText, type FailureRow, type ServerFailure } from '../server-failure.ts';
 import { notPermitted } from './not-permitted.ts';
 
 export type RedisFailure = ServerFailure;
 
-/** A server answered, but cannot be used. */
+/** A server replied, but cannot be used. */
 export class UnsupportedServerError extends Error {
   override readonly name: string = 'UnsupportedServerError';
   readonly reason: RedisFailure['reason'] = 'UnsupportedServer';
@@ -16,7 +18,7 @@ export class ReplicaError extends UnsupportedServerError {
   override readonly reason = 'WritesRefused';
 }
 
-/** The Sentinels name no server that can be used. The message is for people, with a way to solve the problem. */
+/** The Sentinels name no usable master. The message is for users, and includes advice. */
 export class NoMaster extends Error {
   override readonly name = 'NoMaster';
   readonly reason: RedisFailure['reason'];
@@ -35,7 +37,7 @@ export const clusterText =
 
 export const replicaText = 'is a replica, which takes no writes: name its master';
 
-/** The first row that matches the error's code and message gives the text for users. */
+/** The first rule that matches the error's code and message gives the text for users. */
 const rows: readonly FailureRow<DescribedAddress>[] = [
   {
     fits: /WRONGPASS|NOAUTH|invalid (username-)?password|AUTH .*called without any password/,
@@ -126,7 +128,7 @@ const rows: readonly FailureRow<DescribedAddress>[] = [
   { fits: /LOADING/, reason: 'Unreachable', says: (address) => `${at(address)} is still loading its data` },
 ];
 
-/** What a failed connection or command means. */
+/** Classifies the error of a failed connection or command. */
 export function describeRedisFailure(address: DescribedAddress, error: unknown): RedisFailure {
   const said = firstErrorText(error);
   if (error instanceof NoMaster) return { reason: error.reason, message: said };

@@ -1,3 +1,4 @@
+// Runs Lua scripts in Redis: with EVAL for the first call on each connection, and with EVALSHA afterwards.
 import { createHash } from 'node:crypto';
 import type { Redis } from 'ioredis';
 
@@ -6,14 +7,14 @@ export type ScriptArgument = string | number | Buffer;
 /** A Lua script that is sent once on each connection and then called by its digest. */
 export interface RedisScript {
   run(client: Redis, keys: readonly string[], args: readonly ScriptArgument[]): Promise<unknown>;
-  /** Like `run`, but each text of the reply is a Buffer. */
+  /** Like `run`, but each string of the reply is a Buffer. */
   runForBytes(client: Redis, keys: readonly string[], args: readonly ScriptArgument[]): Promise<unknown>;
 }
 
 /**
- * Makes a script. The first call on a connection sends the source, because the server may be new (a restart, a fail-over).
- * A digest that the server refuses has to be sent again, and commands that were sent later would overtake it. That happens
- * after SCRIPT FLUSH, and to a call that waits while the client connects to a new server.
+ * Defines a script. The first call on a connection sends the source, because the server may be new after a restart or
+ * failover. Waiting for NOSCRIPT instead would let later commands overtake the retry. That still happens after SCRIPT
+ * FLUSH, and to a call that is queued while the client connects to a new server.
  */
 export function redisScript(source: string): RedisScript {
   const digest = createHash('sha1').update(source).digest('hex');
@@ -21,7 +22,7 @@ export function redisScript(source: string): RedisScript {
   const runBy =
     (method: 'call' | 'callBuffer'): RedisScript['run'] =>
     async (client, keys, args) => {
-      // The arguments stay in an array: a call of a function cannot have 200,000 of them.
+      // The arguments stay in an array, because a function call cannot take 200,000 of them.
       const send = (command: string, script: string) =>
         client[method](command, [script, keys.length, ...keys, ...args]);
       // A client that has never connected has no stream.

@@ -1,5 +1,6 @@
--- The reserve: memory above `maxmemory` that only work in progress may use. Without it, a Redis that is one byte over its
--- limit could store no result, so no message could be acknowledged and the backlog that fills it would stay.
+-- Lets a script use the reserve: some memory above `maxmemory` that is only for work in progress. Without it, a Redis
+-- that is one byte over its limit could store no result, so no message could be acknowledged and the backlog that fills
+-- it would never drain.
 -- Call these functions before the first write of a script. `key` is as in `bounded-writes.lua`.
 --include bounded-writes.lua
 
@@ -8,14 +9,14 @@ local function isRedisFull(key)
   return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
 end
 
--- Returns false if Redis is full and has used `share` of the reserve (default: all). It then refuses the script as usual.
--- A server that does not tell scripts its limit has no reserve.
+-- Returns false if Redis is full and has used the fraction `share` of the reserve (default: all). Redis then refuses
+-- the script as usual. A server that does not reveal its limit to scripts has no reserve.
 local function useReserve(key, share)
   if not isRedisFull(key) then return true end
   local info = redis.pcall('INFO', 'memory')
   local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
   local limit = bytes('maxmemory')
-  -- The buffers of clients do not count, or the connections of new pods could use up the reserve.
+  -- Client buffers do not count, or the connections of new pods could use up the reserve.
   local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
   if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
   allowBoundedWrites(key)

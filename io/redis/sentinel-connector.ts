@@ -1,3 +1,5 @@
+// An ioredis connector for Redis Sentinel. It looks up the current master for each connection, checks it against the
+// allowed hosts, and closes this process's connections to former masters after a failover.
 import { connect, Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { AbstractConnector, type RedisOptions } from 'ioredis';
@@ -22,12 +24,12 @@ interface OpenSocket {
   readonly epoch: number;
 }
 
-/** The sockets of this process to masters. */
+/** All sockets of this process that are connected to a master. */
 const openSockets = new Set<OpenSocket>();
 
 /**
- * Breaks the connections to earlier masters. A client that only listens would not notice by itself that its server hangs
- * or was cut off.
+ * Registers a socket, and closes those to earlier masters. A client that only subscribes would not notice by itself
+ * that its server hangs or was cut off.
  */
 function keepLatest(socket: Socket, { epoch }: MasterPlace, { hosts, master }: Sentinels): void {
   const sentinels = JSON.stringify([master, hosts]);
@@ -44,9 +46,8 @@ function keepLatest(socket: Socket, { epoch }: MasterPlace, { hosts, master }: S
 type Emit = (event: string, error: Error) => void;
 
 /**
- * Opens the sockets of a Redis client to the server that the Sentinels name as master at that moment. This replaces
- * ioredis' own way, which checks no addresses, waits for each silent Sentinel in turn, and gives up for good when none
- * answers.
+ * Replaces the Sentinel support of ioredis, which checks no addresses, waits for each unresponsive Sentinel in turn,
+ * and gives up permanently when none replies.
  */
 export function sentinelConnector(optionsNow: () => SentinelConnectorOptions): NonNullable<RedisOptions['Connector']> {
   return class SentinelConnector extends AbstractConnector {
@@ -56,7 +57,7 @@ export function sentinelConnector(optionsNow: () => SentinelConnectorOptions): N
       super((given as { readonly disconnectTimeout: number }).disconnectTimeout);
     }
 
-    /** Resolves also if there is no master, to a closed socket: a rejection would end the client for good. */
+    /** If there is no master, resolves to a closed socket, because a rejection would end the client permanently. */
     override async connect(emit: Emit): Promise<AbstractConnector['stream']> {
       this.connecting = true;
       this.#emit = emit;
@@ -80,7 +81,7 @@ export function sentinelConnector(optionsNow: () => SentinelConnectorOptions): N
       return stream;
     }
 
-    /** Called with what a new connection's server says about itself. */
+    /** ioredis calls this with the `INFO` of a new connection's server. A replica is rejected. */
     override check({ role }: { readonly role?: string }): boolean {
       if (role !== 'slave') return true;
       const { master } = optionsNow().sentinels;

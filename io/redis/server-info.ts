@@ -1,4 +1,4 @@
-/** The fields of the answer to `INFO`. */
+/** The fields of a Redis server's reply to `INFO`, by name. */
 export type ServerInfo = ReadonlyMap<string, string>;
 
 export function parseInfo(text: string): ServerInfo {

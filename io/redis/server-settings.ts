@@ -1,15 +1,17 @@
+// Builds the ioredis options for connecting to one Redis server: host, database, credentials, TLS, and the check of its
+// address.
 import type { RedisOptions } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { guardedConnector, type Guard } from './guarded-connector.ts';
 import { tlsSettings } from './tls-settings.ts';
 
-/** A server that is named by its own host. */
+/** A server that is addressed directly, without Sentinel. */
 export type ServerAddress = Omit<RedisAddress, 'sentinels'>;
 
 /** Where a client connects, and with which account. */
 export type ServerSettings = Pick<RedisOptions, 'host' | 'port' | 'db' | 'username' | 'password' | 'tls' | 'Connector'>;
 
-/** The server and account for a client. `ca`: PEM of an authority to trust beside the public ones. */
+/** `ca`: PEM of a CA to trust in addition to the public ones. */
 export function serverSettings(address: ServerAddress, ca: string | undefined, guard?: Guard): ServerSettings {
   const { host, port, db, username, password, tls, isGuarded } = address;
   return {

@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { trusting } from '../trusted-authorities.ts';
 
-/** The TLS settings for a server. `ca`: PEM of an authority to trust beside the public ones. */
+/** The TLS options for connecting to a Redis server. `ca`: PEM of a CA to trust in addition to the public ones. */
 export function tlsSettings(
   { host }: Pick<RedisAddress, 'host'>,
   ca: string | undefined,

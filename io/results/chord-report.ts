@@ -1,3 +1,5 @@
+// Celery's `on_chord_part_return` for Arpeggio's workers: reports that a member of a native chord has finished, and
+// builds the body's message or failure if it was the last one.
 import { arrayOf, elements, entries } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
@@ -12,14 +14,11 @@ import type { ChordCounter } from './chord-counter.ts';
 
 export interface ChordEnd {
   readonly leavings: Leavings;
-  /** Call this after the leavings are published. */
+  /** Call this after `leavings`, the resulting messages and results, have been published. */
   readonly finish: () => Promise<void>;
 }
 
-/**
- * Reports a finished member of a native Celery chord. The last member publishes the chord's body, or fails the body if
- * any member failed.
- */
+/** The last member gets the chord's body to publish, or the body's failure if any member failed. */
 export async function reportChordPart(
   message: TaskMessage,
   part: ChordPart,
@@ -41,7 +40,7 @@ function resultIn(report: string): JsonText {
   return elements(report)?.[3] ?? nullText;
 }
 
-/** The results, nested as a result tuple says. Undefined if one of them is missing. */
+/** The results, nested as Celery's result tuple says. Undefined if one of them is missing. */
 function nestedResults(tuple: string | undefined, reports: readonly string[]): JsonText | undefined {
   if (tuple === undefined) return undefined;
   const byId = new Map(reports.map((report) => [elements(report)?.[1], resultIn(report)]));

@@ -1,20 +1,23 @@
-/** A result to be stored: the text that every reader sees. */
+// The interface of Celery's result backend, through which workers store task results and the operator reads and
+// subscribes to them. It is implemented in Redis and in memory. A stored SUCCESS is never overwritten.
+
+/** A result to be stored. */
 export interface ResultWrite {
   readonly id: string;
   /** The result as `encodeResultMeta` writes it. */
   readonly text: string;
-  /** Celery workers will read this result, so it is also stored where older releases look. */
+  /** Celery workers will read this result, so it is also stored under the key prefixes of older Celery releases. */
   readonly isForWorkers?: boolean;
   /**
-   * It gives way to a stored FAILURE or REVOKED that has at least this number (`core/celery/end-number.ts`), as every
-   * write does to a SUCCESS. Default: to none.
+   * The write is skipped if a FAILURE or REVOKED with at least this end number (`core/celery/end-number.ts`) is stored,
+   * as every write is for a SUCCESS. Default: it overwrites them.
    */
   readonly keepsEndsFrom?: number | undefined;
-  /** How long it is kept. 0: for ever. Default: as long as the store keeps results. */
+  /** The TTL. 0: forever. Default: that of the store. */
   readonly expiresSeconds?: number | undefined;
 }
 
-/** The facts about a stored result that can be read without fetching it. */
+/** What can be read of a stored result without fetching all of it. */
 export interface ResultGlance {
   readonly bytes: number;
   /** The first 32 bytes, in which `statusOf` finds the state. */
@@ -32,17 +35,17 @@ export interface ResultListener {
   /** Called when a result was stored. This is only a hint: calls may be missing, repeated or late. */
   heard(id: string, text: string): void;
   /**
-   * Called at the start and after every reconnect: results may have been missed, so the caller has to look for them.
+   * Called at the start and after every reconnect: results may have been missed, so the caller has to poll for them.
    */
   missed(): void;
 }
 
 export interface Hearing {
-  /** Stops listening. Harmless when repeated. */
+  /** Unsubscribes. Idempotent. */
   close(): void;
 }
 
-/** Selects the results to listen for. */
+/** Selects the results to subscribe to. */
 export interface HearingOptions {
   /** Glob patterns of ids. Default: every UUIDv8, the kind that the engine gives its tasks. */
   readonly ids?: readonly string[];
@@ -50,11 +53,11 @@ export interface HearingOptions {
 
 export const engineIds = '????????-????-8*';
 
-/** The store could not be reached or did not answer in time. Whether it did anything is unknown. */
+/** The store could not be reached or did not reply in time. Whether the operation took effect is unknown. */
 export class ResultStoreUnavailable extends Error {
   override readonly name = 'ResultStoreUnavailable';
   /**
-   * The store answered that it will never accept one of these results, because the key has another type. It may have
+   * The store replied that it will never accept one of these results, because the key has another type. It may have
    * stored the others.
    */
   readonly isRefusal: boolean;
@@ -69,14 +72,14 @@ export class ResultStoreUnavailable extends Error {
 }
 
 export interface ForgetOptions {
-  /** Keeps a state that is no end, such as the progress that an earlier step has written under the id. */
+  /** Keeps a state that is not final, such as the progress that an earlier step has written under the id. */
   readonly onlyEnded?: boolean;
 }
 
-/** Celery's result backend. Every method throws `ResultStoreUnavailable` and nothing else. */
+/** Every method throws `ResultStoreUnavailable` and nothing else. */
 export interface ResultStore {
   /**
-   * Stores results and announces them. Returns false for each result that was not stored because a SUCCESS, which is
+   * Stores results and publishes them. Returns false for each result that was not stored because a SUCCESS, which is
    * final, was there.
    */
   store(writes: readonly ResultWrite[]): Promise<readonly boolean[]>;
@@ -89,10 +92,10 @@ export interface ResultStore {
   /** Deletes results, as Celery's `forget` does. */
   forget(ids: readonly string[], options?: ForgetOptions): Promise<void>;
   /**
-   * The fields of the open parts of each step's replacement (`core/attempts/open-parts.ts`); none while there are more
-   * than 10,000. Absent in stores that no Celery worker uses.
+   * For each step that was replaced, the hash of the replacement's unfinished parts (`core/attempts/open-parts.ts`);
+   * empty while it has more than 10,000. Absent in stores that no Celery worker uses.
    */
   openParts?(ids: readonly string[]): Promise<readonly ReadonlyMap<string, string>[]>;
-  /** Listens for results, from the first call of `listener.missed` on. */
+  /** Subscribes to results. The subscription is active from the first call of `listener.missed`. */
   hear(listener: ResultListener, options?: HearingOptions): Hearing;
 }

@@ -1,7 +1,10 @@
+// The Redis keys of a run's state: its head (a hash of metadata), slots (8 bytes of state per task), retained results
+// and outbox, and the registries, backlog counts and fences of the shards.
+
 /** How long the keys of a run are kept after its end, unless its Workflow is deleted earlier: seven days. */
 export const afterlifeSeconds = 7 * 24 * 3600;
 
-/** How long they are kept at most after a run without an object was dropped. */
+/** How long they are kept at most after a CanvasRun was deleted from its store. */
 export const droppedRunSeconds = 60;
 
 /** The names of a run's keys, under the connection's prefix. They must never change, because live runs use them. */
@@ -28,7 +31,7 @@ export class RunKeys {
     return `${this.#prefix}arp:r:${uid}:x`;
   }
 
-  /** What an ended run has in place of copies of results (`redis/retention/reference.lua`). */
+  /** The references that an ended run has in place of copies of results (`io/runs/redis/retention/reference.lua`). */
   references(uid: string): string {
     return `${this.#prefix}arp:r:${uid}:p`;
   }
@@ -47,7 +50,10 @@ export class RunKeys {
     return `${this.#prefix}arp:runs:${shard}`;
   }
 
-  /** Names the ended run that had these 48 bits. While anything of it may still be found, no other run gets them. */
+  /**
+   * The reservation of a run id: it names the ended run that had it. While any of that run's data may remain, no other
+   * run gets the id.
+   */
   ended(run48: string): string {
     return `${this.#prefix}arp:e:${run48}`;
   }
@@ -62,9 +68,9 @@ export class RunKeys {
 }
 
 /**
- * The 48 bits that a run may use: those of its UID, then values in the same shard with the low 40 bits salted. Two runs
- * with the same 48 bits would read each other's results, even if one of them has ended. So the later run takes the next
- * candidate.
+ * The 48-bit ids that a run may use: the first bits of its UID, then values in the same shard with the low 40 bits
+ * salted. Two runs with the same id would read each other's results, even if one of them has ended. So the later run
+ * takes the next candidate.
  */
 export function run48Candidates(run48: string): readonly string[] {
   const shard = run48.slice(0, 2);

@@ -1,9 +1,15 @@
+// The interface through which the engine stores the state of Workflow runs. Each change is atomic, and is checked
+// against the run's revision and the fence of its shard, so a former leader cannot write. It is implemented in Redis
+// and in memory.
 import type { AdvanceAnswer, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { RestoreAnswer, RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 
-/** Names a run in the store. `run48`: twelve hex digits that the run claims at `begin`. */
+/**
+ * Identifies a run in the store. `run48` is its 48-bit run id: twelve hex digits that it claims at `begin`, and that
+ * its task ids contain.
+ */
 export interface RunKey {
   readonly uid: string;
   readonly run48: string;
@@ -14,7 +20,7 @@ export interface BeginRequest {
   readonly planVersion: number;
   readonly digest: string;
   readonly fence: number;
-  /** The run has begun before. If its head is missing, it was lost, and no new one is made. Default false. */
+  /** The run has begun before. If its head is missing, it was lost, and no new one is created. Default false. */
   readonly mustExist?: boolean;
 }
 
@@ -23,25 +29,24 @@ export type BeginAnswer =
   | { readonly ok: false; readonly refusal: 'StaleFence'; readonly fence: number }
   | { readonly ok: false; readonly refusal: 'HeadMissing' };
 
-/** The server could not be reached or did not answer in time. Whether it did anything is unknown. */
+/** The server could not be reached or did not reply in time. Whether the operation took effect is unknown. */
 export class RunStoreUnavailable extends Error {
   override readonly name = 'RunStoreUnavailable';
 }
 
 /**
- * Stores runs. Every change goes through `begin`, `advance` and `restore`. Their rules are in
- * `core/workflow/state/advance.ts` and `core/workflow/recovery/restore.ts`. All methods throw `RunStoreUnavailable`
- * and, where documented, RangeError.
+ * Every change goes through `begin`, `advance` and `restore`. Their rules are in `core/workflow/state/advance.ts` and
+ * `core/workflow/recovery/restore.ts`. All methods throw `RunStoreUnavailable` and, where documented, RangeError.
  *
  * A change with a higher fence than the shard's is accepted, and raises the shard's fence. A server that lost its data
- * has also lost its fences, and the older of two operators must not go on beside the newer.
+ * has also lost its fences, and the older of two operators must not keep working beside the newer.
  */
 export interface RunStore {
   /** Takes over a shard and returns the new fence. Requests with a lower fence are refused from then on. */
   takeShard(shard: number): Promise<number>;
   /**
-   * Creates the head and claims 48 bits for the run, or finds both. If the run had left the registry, it returns there
-   * and its keys no longer expire: it was ended by mistake, or it goes on.
+   * Creates the run's head and claims a run id, or returns the existing run. If the run had left the registry, it is
+   * registered again and its keys no longer expire: it was ended by mistake, or it continues.
    */
   begin(request: BeginRequest): Promise<BeginAnswer>;
   /**
@@ -50,23 +55,24 @@ export interface RunStore {
    * together with records, messages or a cancel.
    */
   advance(run: RunKey, request: AdvanceRequest): Promise<AdvanceAnswer>;
-  /** Writes a whole run back, with its entries in registry and ledger; all or nothing. Its keys no longer expire. */
+  /** Writes a whole run back atomically, with its registry entry and backlog counts. Its keys no longer expire. */
   restore(run: RunKey, request: RestoreRequest): Promise<RestoreAnswer>;
-  /** Reads the whole run as it was at one moment. */
+  /** Reads a consistent snapshot of the whole run. */
   read(run: RunKey): Promise<StoredRun | undefined>;
   /**
-   * The texts that the run keeps for these slots, in the same order; undefined where there is none. `maps`: the run's
+   * The texts that the run retains for these slots, in the same order; undefined where there is none. `maps`: the run's
    * expanded maps, which own some of the slots.
    */
   texts(run: RunKey, maps: ExpandedMaps, slots: readonly number[]): Promise<readonly (JsonText | undefined)[]>;
   /**
-   * The revision of each run, in the same order; undefined if a run is missing or incomplete. They are not read at one
-   * common moment.
+   * The revision of each run, in the same order; undefined if a run is missing or incomplete. This is not an atomic
+   * snapshot.
    */
   revisions(runs: readonly RunKey[]): Promise<readonly (number | undefined)[]>;
   /**
-   * Ends a run: it leaves registry and ledger, and all its keys expire after seven days, unless `RunRetention` deletes
-   * them earlier. Meanwhile no other run gets its 48 bits, because its results may still be found. Harmless when repeated.
+   * Ends a run: it leaves the registry, its backlog counts are cleared, and all its keys expire after seven days,
+   * unless `RunRetention` deletes them earlier. Meanwhile no other run gets its run id, because its results may still
+   * be read. Idempotent.
    */
   end(run: RunKey): Promise<void>;
   /** All runs in the registry of a shard. */
@@ -80,9 +86,9 @@ export interface RunStore {
   nowMs(): Promise<number>;
   /**
    * Calls `onChanged` whenever the server may be another one, or the same with other data: it restarted, failed over,
-   * or was replaced. The revision of a run shows whether it lost anything. Start to watch before the first run is read.
-   * Returns a function that ends this. If data is deleted while the server stays the same (`FLUSHALL`), this is not
-   * called, but `revisions` shows it.
+   * or was replaced. The revision of a run shows whether it lost anything. Start watching before the first run is read.
+   * Returns a function that stops watching. If data is deleted while the server stays the same (`FLUSHALL`), this is
+   * not called, but `revisions` shows it.
    */
   watchServer(onChanged: () => void): () => void;
 }

@@ -1,4 +1,6 @@
-// The records of worker-driven runs, as the operator, the data API and workers use them. Methods throw `BrokerUnavailable`.
+// The interfaces for the records of worker-driven runs: small canvases whose workers send each next step, as in Celery.
+// A record has the canvas and the claims of its finished steps. Workers add claims, the operator audits records and
+// takes runs over, and the data API reads them. Methods throw `BrokerUnavailable`.
 import type { DirectRoutes, DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import type { RecordMeta, RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
@@ -6,7 +8,9 @@ import type { ObjectlessRequest, ShelfMark, ShelfPage } from '../objectless/run-
 
 /** The position of a run among those that wait for capacity in the engine. */
 export interface BacklogEntry {
-  /** Names the queues of its tasks (`backlogQueueOf`). Each has its own order, so a stuck queue holds up no other. */
+  /**
+   * Identifies the queues of its tasks (`backlogQueueOf`). Each has its own order, so a stuck queue blocks no other.
+   */
   readonly queue: string;
   readonly dueAtMs: number;
   readonly name: string;
@@ -16,31 +20,34 @@ export interface NewRecord {
   readonly name: string;
   readonly meta: RecordMeta;
   readonly message: string;
-  /** Whether it was promised a Workflow. Default false. */
+  /** Whether the run was promised a Workflow. Default false. */
   readonly isOwed?: boolean;
   /** Present if nothing is sent for it until the engine has capacity. */
   readonly backlog?: BacklogEntry;
-  /** Given ids, whose results of an earlier run are deleted. */
+  /** Client ids for which an earlier run may have left results. Those are deleted. */
   readonly reusedIds?: readonly string[];
   /** The sizes of the chords with which it begins, by group. */
   readonly chords?: ReadonlyMap<string, { readonly reports: number }>;
 }
 
-/** `Taken`: another run has or had the name. `Refused`: the rule has ended, or the records have used up their memory. */
+/**
+ * `Taken`: another run has or had the name. `Refused`: the rule for direct sending was withdrawn, or the records have
+ * used up their memory budget.
+ */
 export type AddVerdict = 'Added' | 'Taken' | 'Refused';
 
 export interface PollRequest {
-  /** Runs to read besides, each by its name or its 48 bits. */
+  /** Additional runs to read, each by its name or run id. */
   readonly hints: readonly string[];
-  /** Reads so many live runs, the oldest first, after skipping `offset`. */
+  /** Reads `count` live runs, oldest first, after skipping `offset`. */
   readonly scan: { readonly offset: number; readonly count: number };
-  /** The TaskQueues whose owed runs are counted. */
+  /** The TaskQueues for which to list the runs that were promised a Workflow. */
   readonly taskQueues: readonly string[];
 }
 
 export interface RecordCounts {
   readonly live: number;
-  /** Of the steps of the live runs. */
+  /** The number of steps in all live runs, and how many of them have succeeded. */
   readonly total: number;
   readonly done: number;
 }
@@ -48,19 +55,19 @@ export interface RecordCounts {
 export interface Poll {
   /** By the clock of the store. */
   readonly nowMs: number;
-  /** Live runs without their messages: up to `ATTENTION_BATCH_SIZE` that have asked for attention, the hints and the scan. */
+  /** Live runs without their messages: up to `ATTENTION_BATCH_SIZE` flagged ones, the hints and the scan. */
   readonly records: readonly RunRecord[];
-  /** Whether more runs have asked for attention. */
+  /** Whether more runs are flagged for attention. */
   readonly hasMore: boolean;
   readonly counts: RecordCounts;
   /** The first entries of each queue. */
   readonly backlog: readonly BacklogEntry[];
-  /** The oldest live runs that are owed a Workflow, by TaskQueue. */
+  /** The oldest live runs that were promised a Workflow, by TaskQueue. */
   readonly owed: ReadonlyMap<string, readonly string[]>;
 }
 
 export const ATTENTION_BATCH_SIZE = 500;
-/** A poll names so many entries of each queue in the backlog, and so many owed runs of each TaskQueue. */
+/** Maximum number of backlog entries per queue, and of promised runs per TaskQueue, that one poll returns. */
 export const HEADS_BATCH_SIZE = 50;
 
 /** A run whose steps have all succeeded. */
@@ -72,11 +79,11 @@ export interface FinishedRun {
 }
 
 export interface RecordReader {
-  /** Live or finished runs, each by its name or its 48 bits. Undefined where this connection has none. */
+  /** Reads live or finished runs, each by its name or run id. Undefined where this connection has none. */
   read(runs: readonly string[], parts?: 'WithMessage'): Promise<readonly (RunRecord | undefined)[]>;
-  /** The latest first. A page may have more than `most`. */
+  /** Latest first. A page may have more than `most`. */
   list(order: 'Live' | 'Succeeded', page: Pick<ShelfPage, 'after' | 'most'>): Promise<readonly ShelfMark[]>;
-  /** Whether the operator shows results in a status, as it said last. The data API does not have that setting. */
+  /** The operator's setting `showResults`, as it last stored it. The data API does not have that setting itself. */
   showsResults(): Promise<boolean>;
   /** Leaves a request for the operator. False if there is no such record. */
   request(name: string, request: ObjectlessRequest): Promise<boolean>;
@@ -85,11 +92,12 @@ export interface RecordReader {
 
 export interface RecordStore extends RecordReader {
   add(record: NewRecord): Promise<AddVerdict>;
-  /** A run that it returns has left the set of those that ask for attention. The scan finds it again after a failure. */
+  /** Polling clears the attention flag of the runs that it returns. After a failure, the scan finds them again. */
   poll(request: PollRequest): Promise<Poll>;
   /**
-   * Refuses all new claims of a run, and keeps `pin` unless an earlier call has left one. Returns the record with its
-   * final claims and the kept text, or undefined if there is none.
+   * Begins a takeover: refuses all new claims of a run, and stores `pin` (its spec in the engine) unless an earlier
+   * call has stored one. Returns the record with its final claims and the stored pin, or undefined if there is no
+   * record.
    */
   freeze(name: string, pin: string): Promise<{ readonly record: RunRecord; readonly pin: string } | undefined>;
   /** Puts a live run into the backlog, unless it is there. */
@@ -98,7 +106,7 @@ export interface RecordStore extends RecordReader {
   finish(runs: readonly FinishedRun[], maxFinished: number): Promise<readonly string[]>;
   remove(name: string): Promise<void>;
   setShowsResults(showsResults: boolean): Promise<void>;
-  /** Stores or deletes the rule for the clients of a queue for canvases. */
+  /** Stores or deletes the rule by which the clients of a canvas queue send directly to workers. */
   setRule(queue: { readonly name: string; readonly queueName: string }, rule: StoredRule | undefined): Promise<void>;
 }
 
@@ -107,7 +115,7 @@ export interface StoredRule {
   readonly routes: DirectRoutes;
 }
 
-/** A worker's side. */
+/** The interface for workers: claiming the end of a step before they continue the canvas. */
 export interface StepClaims {
   claim(claim: StepClaim): Promise<ClaimVerdict>;
 }

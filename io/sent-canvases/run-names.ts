@@ -1,4 +1,5 @@
-// The name and the UID of the run of a sent canvas. Clients that send directly make them too.
+// Derives the Kubernetes-style name and UID for the run of a canvas that a Celery client sent. Clients that send
+// directly to workers derive them the same way.
 import { createHash } from 'node:crypto';
 
 const uuid = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
@@ -10,10 +11,13 @@ export function workflowNameOf(taskId: string): string {
   return `canvas-${part}`;
 }
 
-/** The third group of the UID of a run without an object. The UIDs of objects are UUIDs of version 4, and these are of version 8. */
+/**
+ * The third group of a CanvasRun's UID. It makes the UID a UUID of version 8, while those of Kubernetes objects are of
+ * version 4.
+ */
 export const objectlessUidMark = '8a7e';
 
-/** Such a UID, from a random UUID and the eight digits that name the connection. */
+/** Builds a CanvasRun's UID from a random UUID and `tag`, the eight digits that identify the connection. */
 export function objectlessUidOf(tag: string, random: string): string {
   return `${random.slice(0, 14)}${objectlessUidMark}-8${random.slice(20, 28)}${tag}`;
 }

@@ -1,6 +1,9 @@
 import type { OtlpTraces, OtlpTracesOptions } from './otlp-traces.ts';
 
-/** Loads the libraries for traces, which are large, only if there is a collector. */
+/**
+ * Starts OpenTelemetry tracing if a collector is configured, which `ratio` indicates. The libraries are large, so they
+ * are imported only then.
+ */
 export async function openTraces(
   service: string,
   { ratio, ...options }: Omit<OtlpTracesOptions, 'service' | 'ratio'> & { readonly ratio: number | undefined },

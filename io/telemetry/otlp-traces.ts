@@ -1,3 +1,5 @@
+// Exports finished spans to an OpenTelemetry collector. Tracing is best effort: if the collector is slow or down, spans
+// are dropped.
 import { SpanKind, SpanStatusCode, TraceFlags, type SpanContext } from '@opentelemetry/api';
 import { getStringFromEnv, setGlobalErrorHandler, TraceState, type InstrumentationScope } from '@opentelemetry/core';
 import { OTLPTraceExporter as JsonExporter } from '@opentelemetry/exporter-trace-otlp-http';
@@ -13,19 +15,19 @@ import { BatchSpanProcessor, type ReadableSpan } from '@opentelemetry/sdk-trace'
 import type { Log } from '#core/base/log.ts';
 import { isWithinRatio, type EndedSpan, type Tracing } from '#core/telemetry/trace.ts';
 
-/** Spans that may wait to be sent, some 10 MB of them. Further ones are dropped. */
+/** Maximum number of spans that wait to be sent, about 10 MB. Further ones are dropped. */
 const MOST_WAITING = 10_000;
-/** A collector that does not answer may not delay the end of the program. */
+/** An unresponsive collector must not delay the shutdown of the program. */
 const CLOSE_WITHIN_MS = 2_000;
-/** How often a collector that does not answer is worth a line in the log. */
+/** Minimum time between two warnings about a failing collector. */
 const WARN_EVERY_MS = 600_000;
 
 export interface OtlpTracesOptions {
   /** The name of the program in traces. */
   readonly service: string;
-  /** Attributes of the program, such as its pod. */
+  /** Resource attributes of the program, such as its pod. */
   readonly about: Readonly<Record<string, string>>;
-  /** The part of all traces that is collected, from 0 to 1. */
+  /** The sampling ratio, from 0 to 1. */
   readonly ratio: number;
   /** Whether spans get names that do not differ from run to run. Default: false. */
   readonly hasStableNames?: boolean | undefined;
@@ -33,8 +35,8 @@ export interface OtlpTracesOptions {
 }
 
 /**
- * Sends spans to a collector by OTLP over HTTP, in batches. OpenTelemetry's libraries read its standard variables: where the
- * collector is, its headers and protocol, and further attributes of this program.
+ * Sends spans in batches by OTLP over HTTP. OpenTelemetry's libraries read its standard environment variables: the
+ * collector's endpoint, headers and protocol, and further resource attributes.
  */
 export class OtlpTraces implements Tracing {
   readonly #processor: BatchSpanProcessor;
@@ -66,7 +68,7 @@ export class OtlpTraces implements Tracing {
     this.#processor.onEnd(readableSpan({ ...span, name }, this.#resource));
   }
 
-  /** Sends what waits, unless that takes long. */
+  /** Flushes the queued spans, with a timeout. */
   async close(): Promise<void> {
     const late = Promise.withResolvers<undefined>();
     const timer = setTimeout(() => late.resolve(undefined), CLOSE_WITHIN_MS);

@@ -1,3 +1,5 @@
+// The operator's Prometheus metrics: implements `Telemetry` with counters and histograms, and renders them for a scrape
+// together with gauges that are computed at that moment.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
 import type { EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import { countedOutcomeOf, countedOutcomes } from '#core/attempts/fold/tally.ts';
@@ -11,8 +13,8 @@ import { TaskLabels } from '#core/telemetry/task-labels.ts';
 import type { CacheUse, NamespacedName, TaskOutcome, Telemetry } from '#core/telemetry/telemetry.ts';
 
 /**
- * How often Node looks how late its event loop is. The measured lag is never below this, and a shorter time would wake an
- * idle operator more often.
+ * How often Node samples the lag of its event loop. The measured lag is never below this, and a shorter interval would
+ * wake an idle operator more often.
  */
 const LAG_EVERY_MS = 20;
 
@@ -23,7 +25,7 @@ type TaskSeries = LabelsOf<'arpeggio_task_attempt_run_seconds'>;
 
 const taskCosts = ['arpeggio_cost_task_slot_seconds_total', 'arpeggio_cost_task_gpu_seconds_total'] as const;
 
-/** The answers of the API server on which people set alerts. */
+/** The response codes of the API server on which people set alerts. */
 const failureCodes = ['none', '401', '403', '429', '500', '503', '504'];
 
 const costStates: Readonly<Record<CostPart, string>> = {
@@ -34,18 +36,17 @@ const costStates: Readonly<Record<CostPart, string>> = {
   unknown: 'unknown',
 };
 
-/** Counts what happens, for Prometheus. */
 export class PrometheusMetrics implements Telemetry {
   readonly #registry = new Registry();
   readonly #gauges = new Map<string, Gauge>();
   readonly #counters = new Map<string, Counter>();
   readonly #histograms = new Map<string, Histogram>();
   readonly #taskLabels: TaskLabels;
-  /** The series of histograms that `begin` has made. The library would empty one that is made again. */
+  /** The histogram series that `begin` has created. The library would reset one that is created again. */
   readonly #begun = new Map<string, SeriesLabels>();
   readonly #methods = new Set<string>();
 
-  /** `taskNames`: how many names of tasks each namespace may have in labels. */
+  /** `taskNames`: how many distinct task names each namespace may have in labels. */
   constructor(taskNames?: number) {
     this.#taskLabels = new TaskLabels(taskNames);
     const registers = [this.#registry];
@@ -62,7 +63,10 @@ export class PrometheusMetrics implements Telemetry {
     return this.#registry.contentType;
   }
 
-  /** Everything in the text format of Prometheus. `fill` sets the gauges; those that it does not set are left out. */
+  /**
+   * Renders all metrics in the text format of Prometheus. `fill` sets the gauges; those that it does not set are
+   * omitted.
+   */
   async text(fill: (set: SetGauge) => void): Promise<string> {
     for (const gauge of this.#gauges.values()) gauge.reset();
     fill((name, labels, value) => {
@@ -71,7 +75,7 @@ export class PrometheusMetrics implements Telemetry {
     return this.#registry.metrics();
   }
 
-  /** For a histogram, call it before each observation too. */
+  /** Creates a series with the value 0. For a histogram, call it before each observation too. */
   readonly begin: BeginSeries = (name, labels) => {
     this.#counters.get(name)?.inc(labels, 0);
     const histogram = this.#histograms.get(name);
@@ -81,11 +85,11 @@ export class PrometheusMetrics implements Telemetry {
     this.#begun.set(key, labels);
   };
 
-  /** Drops what was counted for objects that are gone. Otherwise it would stay for ever, since names come and go. */
+  /** Removes the series of deleted objects. Otherwise they would pile up forever, since names come and go. */
   async forget(isGone: (labels: SeriesLabels) => boolean): Promise<void> {
     for (const metric of [...this.#counters.values(), ...this.#histograms.values()]) {
       const { name, values } = await metric.get();
-      // Of a histogram, one of the series that have the same labels.
+      // A histogram has several series with the same labels. Take one of them.
       const series = values.filter((each) => !('metricName' in each) || each.metricName === `${name}_count`);
       for (const { labels } of series) if (isGone(labels)) metric.remove(labels);
     }
@@ -109,7 +113,7 @@ export class PrometheusMetrics implements Telemetry {
   attemptsEnded(namespace: string, name: string, attempts: readonly EndedAttempt[]): void {
     const labels = this.#labelsOfTask(namespace, name);
     const byOutcome = Map.groupBy(attempts, ({ state }) => countedOutcomeOf(state));
-    // Also by 0: Prometheus sees no increase in a series that begins with the first failure.
+    // Also increments by 0: Prometheus sees no increase in a series that begins with the first failure.
     for (const outcome of countedOutcomes)
       this.#count('arpeggio_task_attempts_total', { ...labels, outcome }, byOutcome.get(outcome)?.length ?? 0);
     for (const { state, beganAtMs, endedAtMs, waitedMs } of attempts) {
@@ -149,7 +153,7 @@ export class PrometheusMetrics implements Telemetry {
     this.#observe('arpeggio_engine_status_bytes', {}, Buffer.byteLength(JSON.stringify(status)));
     const more = (key: keyof NonNullable<WorkflowStatus['lost']>): number =>
       Math.max(0, (status.lost?.[key] ?? 0) - (earlier?.lost?.[key] ?? 0));
-    // Also by 0: Prometheus sees no increase in a series that begins with the first loss.
+    // Also increments by 0: Prometheus sees no increase in a series that begins with the first loss.
     this.#count('arpeggio_engine_data_losses_total', { namespace }, more('times'));
     this.#count('arpeggio_engine_redispatch_total', { namespace }, more('sentAgain') + more('runAgain'));
   }

@@ -1,3 +1,5 @@
+// Stores the trends of queues and pools in Redis: one sample per minute for the last day. Minutes are grouped into
+// pages (one hash each), and a minute is stored as its difference from the previous one where possible.
 import type { Redis } from 'ioredis';
 import type { Sample } from '#core/trends/measures.ts';
 import {
@@ -13,9 +15,9 @@ import { answered } from '../brokers/redis/answered.ts';
 import { redisScript } from '../redis/redis-script.ts';
 
 /**
- * ARGV: the minute within the page, `!` if the entries are whole, the page's life in seconds, then UIDs and entries.
- * Returns 0 for differences from a minute that the page does not end with: Redis has lost data, or a write came late.
- * A minute that is already there stays as it is.
+ * Appends one minute to a page. ARGV: the minute within the page, `!` if the entries are full values instead of
+ * differences, the page's TTL in seconds, then UIDs and entries. Returns 0 for differences if the page does not end
+ * with the previous minute: Redis has lost data, or a write came late. A minute that is already stored stays as it is.
  */
 const append = redisScript(`
 local place, seen = tonumber(ARGV[1]), redis.call('HGET', KEYS[1], 'seen') or ''
@@ -30,14 +32,14 @@ redis.call('EXPIRE', KEYS[1], ARGV[3])
 return 1
 `);
 
-/** What of a connection leads to its trends. */
+/** The parts of a connection that locate its trends. */
 export interface TrendPlace {
   readonly results: Redis;
   readonly settings: { readonly resultKeyPrefix: string };
   readonly ref: { readonly namespace: string; readonly name: string };
 }
 
-/** The last day of the queues and pools of one connection, in the Redis of its results. */
+/** The trends of one connection, in its results Redis. */
 export class TrendStore {
   readonly #client: Redis;
   readonly #base: string;
@@ -58,7 +60,7 @@ export class TrendStore {
     if (outcome === 1) this.#written = minute;
   }
 
-  /** The samples of an object in the day before this minute, the oldest first. Throws `BrokerUnavailable`. */
+  /** The samples of an object in the day before this minute, oldest first. Throws `BrokerUnavailable`. */
   async read(uid: string, minute: number): Promise<ReadonlyMap<number, Sample>> {
     const since = minute - keptMinutes;
     const pages = Array.from({ length: pageOf(minute) - pageOf(since) + 1 }, async (_, index) => {

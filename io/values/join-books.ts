@@ -1,12 +1,15 @@
+// The interface for joins (such as a chord's header) whose list of results may not fit into a message. Workers add up
+// the sizes of the members' results, to decide which go to the value store, and read the parts of a long list from the
+// run's state.
 import type { JsonText } from '#core/base/json-text.ts';
 
-/** What workers need of a run's Redis for lists that do not fit into a message. Both methods throw if it is away. */
+/** Both methods throw if the run's Redis is unreachable. */
 export interface JoinBooks {
   /**
-   * Counts the result of a member of a join (`core/celery/join-header.ts`). Resolves to the bytes of those that were counted
-   * before it. A member that runs again is counted once.
+   * Counts the result of a member of a join (`core/celery/join-header.ts`). Resolves to the bytes of those that were
+   * counted before it. A member that runs again is counted only once.
    */
   count(run: string, key: string, member: string, bytes: number): Promise<number>;
-  /** The texts that a run keeps in these fields (`core/celery/list-parts.ts`); undefined where there is none. */
+  /** The texts that a run retains in these fields (`core/celery/list-parts.ts`); undefined where there is none. */
   kept(run: string, fields: readonly string[]): Promise<readonly (JsonText | undefined)[]>;
 }

@@ -1,3 +1,5 @@
+// Opens a worker's store for large values (task results that are too large for Redis): an S3 bucket or a mounted
+// volume, as the connection says.
 import type { Redis } from 'ioredis';
 import type { Timers } from '#core/base/timers.ts';
 import type { Connection } from '#core/connection/connection.ts';
@@ -15,10 +17,10 @@ export interface ValueStoreInputs {
   readonly connection: Connection;
   /** Where the volume is mounted, if the connection names one. */
   readonly mountPath: string;
-  /** The account of an object store as it is now. */
+  /** Returns the current credentials of the object store. */
   readonly accountNow: () => ObjectStoreAccount | undefined;
   readonly identity?: IdentitySource | undefined;
-  /** The Redis of the results. */
+  /** The results Redis. */
   readonly redis: Redis;
   readonly after: Timers['after'];
   readonly warn: (error: string) => void;
@@ -29,7 +31,7 @@ export interface OpenValueStore {
   close(): void;
 }
 
-/** The place for large values as workers use it. Undefined if the connection names none. */
+/** Returns undefined if the connection names no store. */
 export function openValueStore(inputs: ValueStoreInputs): OpenValueStore | undefined {
   const { connection, mountPath, redis, accountNow } = inputs;
   const { values: address, ca, resultKeyPrefix } = connection;

@@ -1,4 +1,7 @@
-/** Names one object of a run. */
+// The interface of the store for large values: task results that are too large for Redis, and are passed by reference.
+// It is implemented for S3, for a shared volume and in memory.
+
+/** Identifies one stored value. */
 export interface ValuePlace {
   /** The folder: the UID of the Workflow, or that of a cached task (`cacheFolderOf`). */
   readonly run: string;
@@ -6,10 +9,10 @@ export interface ValuePlace {
   readonly digest: string;
 }
 
-/** The store did not do what was asked. The message is for people, and contains no secret. */
+/** An operation of the store failed. The message is for users, and contains no secret. */
 export class ValueStoreFailure extends Error {
   override readonly name = 'ValueStoreFailure';
-  /** The store answered, and will answer the same again: it knows no such bucket or account, say. */
+  /** The store rejected the request, and retrying will not help: for example the bucket or account is unknown. */
   readonly isRefusal: boolean;
 
   constructor(
@@ -21,24 +24,24 @@ export class ValueStoreFailure extends Error {
   }
 }
 
-/** Where results lie that are too large for Redis. Each method throws `ValueStoreFailure` and nothing else. */
+/** Each method throws `ValueStoreFailure` and nothing else. */
 export interface ValueStore {
-  /** Names the store in references, without account and without a slash at the end: `s3://bucket/prefix`. */
+  /** Identifies the store in references, without credentials and without a trailing slash: `s3://bucket/prefix`. */
   readonly url: string;
   put(place: ValuePlace, content: Buffer): Promise<void>;
   /** Resolves to undefined if there is no such object. */
   get(place: ValuePlace): Promise<Buffer | undefined>;
-  /** Removes all objects of a run. Harmless when repeated. */
+  /** Removes all objects of a run. Idempotent. */
   removeRun(run: string): Promise<void>;
 }
 
-/** The name of an object. The run comes from a message, which any client can write. */
+/** The path of an object. The run is validated because it comes from a message, which any client can write. */
 export function pathOf({ run, digest }: ValuePlace): string {
   if (isRunName(run)) return `${run}/${digest}`;
   throw new ValueStoreFailure('the message does not name the run of its task', { isRefusal: true });
 }
 
-/** Whether values can be stored for such a run: its name is no path. */
+/** Whether a run's name is safe to use as a folder name. */
 export function isRunName(run: string): boolean {
   return /^[A-Za-z0-9-]{1,64}$/.test(run);
 }

@@ -1,3 +1,6 @@
+// The leader's job that reads the attempt record, the Redis list to which workers write an event when a task starts or
+// ends, and aggregates it into task statistics, failure groups and costs. It also detects workers that have stopped
+// reporting.
 import { judgeSilence, type SilenceVerdict } from '#core/attempts/fold/silent-worker.ts';
 import type { FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
 import type { RecordGap } from '#core/attempts/fold/record-gaps.ts';
@@ -14,28 +17,28 @@ import type { ObservedAttempts } from './observed-attempts.ts';
 
 export interface FolderOptions extends CostFolderDeps {
   readonly observed: ObservedAttempts;
-  /** Makes the token of a turn. */
+  /** Creates the token of a pass. */
   readonly newToken: () => string;
-  /** The groups of namespaces that may use one record together. */
+  /** The groups of namespaces that may share one attempt record. */
   readonly sharedConnections: readonly (readonly string[])[];
   readonly recordsMaxAgeMs?: number;
 }
 
 type Sweep = Required<Pick<TurnSurroundings, 'swept' | 'noticed'>>;
 
-/** Workers that have written nothing are looked at so often. */
+/** Interval at which workers that have written no events are checked. */
 const sweepEveryMs = 5_000;
 
-/** Folds the record of attempts of one place, as long as one connection to it works. */
+/** Aggregates one attempt record, as long as one connection to it works. */
 export class AttemptFolder {
   readonly #options: FolderOptions;
   readonly #connection: OpenConnection;
   readonly #turns: RecordTurns;
   readonly #costs: CostFolder;
-  /** The namespaces whose workers may write here. */
+  /** The namespaces whose workers may write to this record. */
   readonly #allowed: readonly string[];
   readonly #uids = new Map<string, { readonly uid: string; readonly mark: string }>();
-  /** The namespaces of which no worker is known. They cost no command. */
+  /** The namespaces in which no worker is known. They cost no Redis command. */
   readonly #deserted = new Set<string>();
   readonly #mute = new Map<string, MuteWorkers>();
   #listeningSinceMs: number | undefined;
@@ -53,10 +56,14 @@ export class AttemptFolder {
     ];
   }
 
-  /** Folds one turn if there is anything to do. `users` are all connections to the place. Resolves to whether more waits. */
+  /**
+   * Runs one pass if there is anything to do. `users` are all connections that share the record. Resolves to whether
+   * more batches are waiting.
+   */
   async look(users: readonly OpenConnection[]): Promise<boolean> {
     try {
-      // The first look always folds: it finishes a turn that the last leader left, or marks when a new record begins.
+      // The first poll always runs a pass: it finishes one that the last leader left incomplete, or marks the beginning
+      // of a new record.
       const isFirst = this.#listeningSinceMs === undefined;
       if (isFirst) await this.#begin(users);
       const sweep = await this.#sweep(users);
@@ -103,7 +110,7 @@ export class AttemptFolder {
     return hasMore;
   }
 
-  /** Looks at the workers that have written nothing. */
+  /** Checks the workers that have written no events. */
   async #sweep(users: readonly OpenConnection[]): Promise<Sweep> {
     const [nowMs, swept, noticed] = [this.#options.nowMs(), [] as string[], [] as RecordGap[]];
     if (Math.abs(nowMs - this.#sweptAtMs) < sweepEveryMs) return { swept, noticed };
@@ -129,7 +136,7 @@ export class AttemptFolder {
     return [...workers.values()];
   }
 
-  /** Workers of earlier builds name no namespace. Their pod does. */
+  /** Workers of earlier versions name no namespace, so it is found from their pod. */
   #namespaceOf({ namespace, worker }: NoteBatch): string | undefined {
     const allowed = this.#allowed;
     if (namespace !== '') return allowed.includes(namespace) ? namespace : undefined;
@@ -162,7 +169,7 @@ export class AttemptFolder {
   }
 
   async #keptOf(namespace: string, users: readonly OpenConnection[]): Promise<KeptAttempts> {
-    // A namespace that is made again has another UID and other TaskQueues. So the UID is read only when those change.
+    // A recreated namespace has another UID and other TaskQueues, so the UID is read only when the TaskQueues change.
     const mark = this.#options.observed.markOf(namespace, users);
     let known = this.#uids.get(namespace);
     if (known?.mark !== mark) {

@@ -1,14 +1,20 @@
+// Detects workers that run tasks but write no attempt events, as those of versions 0.1.0 and 0.2.0 do, by comparing
+// their leases over time. The aggregator records such periods as gaps, so that users learn that statistics are
+// incomplete.
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 
-/** A worker that records its attempts is heard of within this time. */
+/** A worker that reports its attempts has written an event within this time. */
 const heardWithinMs = 20_000;
 
-/** Finds out whether workers run tasks and record none, as those of 0.1.0 and 0.2.0 do. One serves one namespace. */
+/** One instance serves one namespace. */
 export class MuteWorkers {
-  /** By the UID of the pod: how many tasks had ended there, and since when it has worked without being heard of. */
+  /** By pod UID: how many tasks had ended there, and since when it has worked without writing an event. */
   #seen = new Map<string, { readonly ended: number; readonly sinceMs: number | undefined }>();
 
-  /** `leases` are those of pods of which the record has nothing. Returns since when one has worked, each time anew. */
+  /**
+   * `leases` are those of the pods from which the record has no events. Returns since when one of them has worked
+   * without reporting, and then starts that pod's period anew.
+   */
   look(leases: readonly WorkerLease[], nowMs: number): number | undefined {
     const before = this.#seen;
     const overdue: number[] = [];
@@ -29,7 +35,7 @@ function endedAt({ done }: WorkerLease): number {
   return done?.ended ?? 0;
 }
 
-/** `busy` may count a message that only waits in the worker. Workers of 0.1.0 report nothing better. */
+/** `busy` may count a message that only waits in the worker, but workers of version 0.1.0 report nothing better. */
 function hasWorked({ busy, done }: WorkerLease, endedBefore: number): boolean {
   return done === undefined ? busy > 0 : done.running > 0 || done.ended > endedBefore;
 }

@@ -1,3 +1,6 @@
+// Gives the aggregator of attempt events the cluster facts that events lack: the pool and image of a pod, why its
+// worker died, whether its lease says that it is busy, and how long a task waited in its queue. Reads only the
+// operator's caches.
 import type { ClusterFacts } from '#core/attempts/fold/follow-worker.ts';
 import { QueueWaits } from '#core/attempts/fold/queue-waits.ts';
 import { endAt } from '#core/deaths/container-end.ts';
@@ -16,11 +19,11 @@ import { templateLabel } from '../observed/worker-pods.ts';
 
 type Observed = Pick<Reflectors, 'pods' | 'taskQueues'>;
 
-/** What the operator sees of the pods and queues that notes name. */
+/** What the operator observes of the pods and queues that attempt events name. */
 export class ObservedAttempts {
   readonly #reflectors: Observed;
   readonly #depths: Pick<Depths, 'get'>;
-  /** By connection and by the queue's name on the wire. */
+  /** By connection and by the queue's name in the broker. */
   readonly #waits = new Map<string, Map<string, QueueWaits>>();
   readonly #ended: EndedContainers;
   readonly close: () => void;
@@ -33,7 +36,7 @@ export class ObservedAttempts {
     this.close = () => stops.forEach((stop) => stop());
   }
 
-  /** Why the worker died that began in a pod at this time. */
+  /** Returns the cause of death of the worker that started in a pod at this time. */
   causeOf(podUid: string, startedAtMs: number): DeathCause | undefined {
     const [pod] = this.#reflectors.pods.group(podUidGroup(podUid));
     const withNode = pod !== undefined && isNodeLost(pod) ? containerEndsOf(pod, true) : [];
@@ -48,7 +51,7 @@ export class ObservedAttempts {
     return { uid, pool: labels[poolLabel] ?? '', revision: labels[templateLabel] ?? '', image };
   }
 
-  /** `users` are the connections that lead to one record. */
+  /** `users` are the connections that share one attempt record. */
   factsOf(namespace: string, users: readonly OpenConnection[]): ClusterFacts {
     const refs = users.map(({ ref }) => ref).filter((ref) => ref.namespace === namespace);
     const known = new Map<string, { readonly name: string; readonly waits: QueueWaits | undefined }>();
@@ -76,7 +79,7 @@ export class ObservedAttempts {
     return readings.includes(undefined) ? undefined : false;
   }
 
-  /** The leases of the pods of a namespace. */
+  /** Returns the leases of the pods of a namespace. */
   leasesOf(namespace: string, users: readonly OpenConnection[]): readonly WorkerLease[] {
     const own = users.filter(({ ref }) => ref.namespace === namespace);
     const isOwn = ({ podUid }: WorkerLease): boolean =>
@@ -84,7 +87,7 @@ export class ObservedAttempts {
     return own.flatMap(({ ref }) => this.#depths.get(ref)?.leases.filter(isOwn) ?? []);
   }
 
-  /** A text that changes when a namespace is made again: the UID of one of its TaskQueues. */
+  /** Returns a string that changes when a namespace is recreated: the UID of one of its TaskQueues. */
   markOf(namespace: string, users: readonly OpenConnection[]): string {
     const own = users.filter(({ ref }) => ref.namespace === namespace);
     return (
@@ -100,7 +103,7 @@ export class ObservedAttempts {
     for (const queue of queues) if (!reading.waiting.has(queue)) waits.delete(queue);
     for (const [queue, waiting] of reading.waiting) {
       const known = waits.get(queue);
-      // Most of many queues are empty, and stay so.
+      // Among many queues, most are empty and stay empty.
       if (known !== undefined && waiting === 0 && !queues.has(queue)) continue;
       const own = known ?? new QueueWaits();
       waits.set(queue, own);
@@ -111,7 +114,9 @@ export class ObservedAttempts {
 
 const busyPods = new WeakMap<readonly WorkerLease[], ReadonlySet<string>>();
 
-/** The UIDs of the pods that have tasks. Each worker is looked up in a reading, so its leases are gone through once. */
+/**
+ * Returns the UIDs of the pods that have tasks. The set is cached per reading, because every worker is looked up in it.
+ */
 function busyPodsIn(leases: readonly WorkerLease[]): ReadonlySet<string> {
   const uids =
     busyPods.get(leases) ??
@@ -120,7 +125,7 @@ function busyPodsIn(leases: readonly WorkerLease[]): ReadonlySet<string> {
   return uids;
 }
 
-/** The estimate holds only if every taken message is counted, and none overtakes others by its priority or key. */
+/** The estimate is valid only if every taken message is counted, and none overtakes others by its priority or key. */
 function showTo(waits: QueueWaits, queue: string, reading: DepthReading, atMs: number): void {
   const { takenEver, servedElsewhere, lists, lines } = reading;
   const [waiting, taken] = [reading.waiting.get(queue) ?? 0, takenEver?.get(queue)];

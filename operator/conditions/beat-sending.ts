@@ -1,3 +1,5 @@
+// Computes the `BeatSending` condition of a WorkerPool, which says whether a pod of the pool is sending the app's
+// Celery beat schedule and, if not, why. The beat controller calls it.
 import { cutText } from '#core/base/cut-text.ts';
 import type { BeatReading, BeatStatus } from '#core/resources/beat-status.ts';
 import type { BeatSendingReason } from '#core/resources/beat-sending-reasons.ts';
@@ -8,17 +10,19 @@ import { findPoolProblem } from './pool-ready.ts';
 
 export const beatCondition = 'BeatSending';
 
-/** The facts about the Deployment and the pods are those of the beat. */
+/**
+ * The inputs of the condition. The inherited fields describe the beat's Deployment and pods, not those of the workers.
+ */
 export interface BeatFacts extends Omit<PoolReadyFacts, 'replicas' | 'readyReplicas' | 'isUpToDate'> {
   readonly pool: string;
   readonly app: string;
-  /** Absent if Redis could not be asked. */
+  /** The beat's state in Redis. Absent if Redis could not be read. */
   readonly reading?: BeatReading;
-  /** Absent if Redis could not be asked. */
+  /** The new `status.beat`. Absent if Redis could not be read. */
   readonly beat?: BeatStatus;
 }
 
-/** Judges the condition `BeatSending`: whether the pool's beat sends the schedule. */
+/** Returns the `BeatSending` condition for what was observed. */
 export function judgeBeatSending(facts: BeatFacts): Verdict {
   const { reading, pool, app } = facts;
   const problem =
@@ -41,7 +45,7 @@ function sending(pod: string, { beat }: BeatFacts): Verdict {
 }
 
 function withoutSender({ reading, pods }: BeatFacts, problem: string | undefined): Verdict {
-  // A pod may reach a Redis that the operator does not.
+  // A ready pod may be able to reach Redis although the operator cannot.
   if (reading === undefined && pods.some(({ isReady }) => isReady))
     return verdict('Unknown', 'BeatUnknown', problem ?? 'the Redis that has the state of the schedule does not answer');
   if (problem !== undefined) return verdict('False', 'BeatCannotRun', problem);

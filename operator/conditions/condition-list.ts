@@ -1,11 +1,13 @@
+// Merges newly computed conditions into the `status.conditions` of an object, following the Kubernetes conventions for
+// `lastTransitionTime` and `observedGeneration`.
 import { cutText } from '#core/base/cut-text.ts';
 import { plainText } from '#core/base/plain-text.ts';
 import { mostMessageCharacters, type Condition } from '#core/resources/condition.ts';
 
-/** A judgement about one condition, without the time since when it holds. */
+/** A newly computed condition, without `lastTransitionTime` and `observedGeneration`. */
 export type Verdict = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>;
 
-/** The moment and the generation of the spec that verdicts are about. */
+/** When the verdicts were computed, and for which generation of the spec. */
 export interface JudgedAt {
   readonly generation: number;
   /** RFC 3339 to the second, as Kubernetes writes it. */
@@ -13,8 +15,8 @@ export interface JudgedAt {
 }
 
 /**
- * The conditions after new verdicts. `lastTransitionTime` changes only with the status of a condition. Conditions
- * without a new verdict stay as they are.
+ * Returns the conditions with the new verdicts applied. `lastTransitionTime` changes only when the status of a
+ * condition changes. Conditions without a new verdict are unchanged.
  */
 export function buildConditions(
   known: readonly Condition[] | undefined,
@@ -26,14 +28,14 @@ export function buildConditions(
   const next = verdicts.map((verdict) => {
     const before = known?.find(({ type }) => type === verdict.type);
     const lastTransitionTime = before?.status === verdict.status ? before.lastTransitionTime : now;
-    // A message may quote the last words of a container, and `kubectl describe` prints it as it is.
+    // A message may quote a container's termination message, and `kubectl describe` prints it unescaped.
     const message = cutText(plainText(verdict.message), mostMessageCharacters);
     return { ...verdict, message, lastTransitionTime, observedGeneration: generation };
   });
   return [...next, ...others];
 }
 
-/** The format of times in Kubernetes' conditions: whole seconds. */
+/** Formats a time as Kubernetes does in conditions: RFC 3339, in whole seconds. */
 export function secondsTime(ms: number): string {
   return new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z');
 }

@@ -1,4 +1,5 @@
-// What the condition `Ready` of a TaskQueue says when `perKey` or `unique` does not work as its author expects.
+// Detects when `perKey` or `unique` of a TaskQueue does not work as its author expects, and provides the reason and
+// message for the queue's `Ready` condition.
 import { cutText } from '#core/base/cut-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
@@ -7,7 +8,7 @@ import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
 import { needsCurrentWorkers } from '#core/traffic/key-rules.ts';
 
-/** So many messages without the key are hardly an exception. */
+/** Minimum number of messages without the key before `perKey.key` is reported as wrong. */
 const MANY_KEYLESS = 20;
 /** A header is reported once it has kept this many equal calls in a row from merging. */
 const MIN_SEPARATED_CALLS = 20;
@@ -15,19 +16,19 @@ const MIN_SEPARATED_CALLS = 20;
 export interface KeyRulesTrouble {
   readonly reason: TaskQueueReason;
   readonly message: string;
-  /** Tasks do not get to a worker. Default: it is only a warning. */
+  /** Set if the problem keeps tasks from reaching a worker. Otherwise it is only a warning. */
   readonly stopsTasks?: true;
 }
 
 interface KeyRulesFacts {
   /** Whether a WorkerPool serves the queue. */
   readonly isServed: boolean;
-  /** Whether the operator keeps failing to sort or to return its messages. */
+  /** Whether the operator keeps failing to park the queue's messages by key, or to return them to the queue. */
   readonly isUntended: boolean;
   readonly lines: { readonly parked: number; readonly keyless?: number } | undefined;
 }
 
-/** Why `perKey` or `unique` of a queue does not do what it says. */
+/** Returns the reason why `perKey` or `unique` of a queue does not work, if there is one. */
 export function findKeyRulesTrouble(
   spec: KeyedSpec,
   { isServed, isUntended, lines }: KeyRulesFacts,
@@ -49,19 +50,22 @@ interface HeaderFacts {
   readonly separatedByHeader?: Readonly<Record<string, { readonly header: string; readonly calls: number }>>;
 }
 
-/** The unique tasks whose equal calls keep staying separate because of a header. */
+/** Returns the `unique` tasks whose equal calls repeatedly fail to merge because a header differs. */
 export function separatedTasks(
   unique: NonNullable<KeyedSpec['unique']>,
   lines: HeaderFacts | undefined,
 ): NonNullable<TaskQueueStatus['separatedByHeader']> {
   return unique.flatMap(({ task }) => {
     const { header = '', calls = 0 } = lines?.separatedByHeader?.[task] ?? {};
-    // Senders choose the names of headers.
+    // Header names come from clients, so they are sanitized and truncated.
     return calls < MIN_SEPARATED_CALLS ? [] : [{ task, header: cutText(plainLine(header), 250), calls }];
   });
 }
 
-/** How headers make `unique` merge too much or too little. `outdatedPool` has workers of 0.4.0. */
+/**
+ * Returns warnings about headers that make `unique` merge too many or too few calls. `outdatedPool` names a pool with
+ * workers of version 0.4.0.
+ */
 export function findHeaderWarnings(
   spec: KeyedSpec,
   lines: HeaderFacts | undefined,
@@ -81,7 +85,10 @@ export function findHeaderWarnings(
   return warnings;
 }
 
-/** Workers of 0.4.0 take nothing from a queue with later options, and their pool reports that. */
+/**
+ * False for a queue that uses options added after 0.4.0: such workers take nothing from it, and their pool reports
+ * that.
+ */
 function dependsOnHeaders(spec: KeyedSpec): boolean {
   const rules = keyRulesOf(spec);
   if (rules === undefined || needsCurrentWorkers(rules)) return false;
@@ -100,7 +107,7 @@ const parkedWithoutPool: KeyRulesTrouble = {
     'tasks are parked in Redis, where only workers of a WorkerPool find them, and no pool serves the queue: add it to one, or remove perKey and unique, which returns the tasks to the queue',
 };
 
-/** An error of Redis may name a key, so the message does not quote it. */
+/** The message does not quote the Redis error, because that may contain a task's key. */
 const sortingFails: KeyRulesTrouble = {
   reason: 'SortingFails',
   stopsTasks: true,

@@ -1,14 +1,16 @@
+// Computes the `MessagesKept` condition of a TaskQueue, which says whether the broker may drop the queue's messages
+// before a worker takes them. The input comes from the broker's management API.
 import type { MessagesKeptReason } from '#core/resources/reasons.ts';
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
 import type { Verdict } from './condition-list.ts';
 
-/** What a broker tells about one queue, or why it tells nothing. */
+/** What the broker's management API reports about one queue, or why there is no report. */
 export type FactsOfQueue =
   | { readonly state: 'NotAsked' }
   | { readonly state: 'Unavailable'; readonly message: string }
   | { readonly state: 'Known'; readonly facts: QueueFacts };
 
-/** Judges whether a broker keeps the messages of a queue until a worker takes them. */
+/** Returns the `MessagesKept` condition. It is `Unknown` if the management API is not configured or not available. */
 export function judgeMessagesKept(
   queueName: string,
   known: FactsOfQueue,

@@ -1,8 +1,10 @@
+// Computes the `PodsSchedulable` condition of a WorkerPool. If a pod is unschedulable or has a scheduling gate, the
+// message gives the cause and advice.
 import type { PodsSchedulableReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pool-pods.ts';
 
-/** Whether every pod of a pool found a node. */
+/** Returns whether every pod of a pool has been scheduled to a node. */
 export function judgePodsSchedulable(pods: readonly PodFacts[]): Verdict {
   const homeless = pods.filter(({ isUnscheduled, gate }) => isUnscheduled && gate === undefined);
   const [first] = homeless;

@@ -1,30 +1,33 @@
-/** The facts about a pod that the conditions of its pool are judged by. */
+// The summary of a pod's status from which the conditions of its WorkerPool are computed.
+// `operator/observed/pod-facts.ts` extracts it from the Pod object.
+
+/** The state of one pod of a pool. */
 export interface PodFacts {
   readonly name: string;
   readonly isUnscheduled: boolean;
   /** The scheduler's message. */
   readonly schedulerMessage?: string;
-  /** The scheduling gate that holds it back. Such a pod counts as unscheduled. */
+  /** The scheduling gate that blocks the pod. Such a pod counts as unscheduled. */
   readonly gate?: string;
-  /** The first sidecar or init container that does not get going, and what Kubernetes says of it. */
+  /** The first sidecar or init container that fails to start, and Kubernetes' message about it. */
   readonly failingContainer?: { readonly name: string; readonly said: string };
   readonly isReady: boolean;
-  /** Its container runs, and has passed its startup probe if it has one. */
+  /** Whether the container is running and has passed its startup probe, if it has one. */
   readonly hasStarted?: boolean;
-  /** Why its container waits, in Kubernetes' words, such as `ImagePullBackOff`. */
+  /** Kubernetes' reason why the container is waiting, such as `ImagePullBackOff`. */
   readonly waitingReason?: string;
   readonly waitingMessage?: string;
   readonly restarts: number;
   readonly createdAtMs?: number;
-  /** Since when no node has room for it. */
+  /** When the pod became unschedulable. */
   readonly unscheduledSinceMs?: number;
   readonly readySinceMs?: number;
-  /** For how long its container has been running without a worker that reports to the broker. */
+  /** How long the container has been running without its worker reporting to the broker. */
   readonly silentForMs?: number;
-  /** Kubernetes counts it as ready, although no worker has come online in it. */
+  /** Set if Kubernetes reports the pod as ready although its worker has not come online. */
   readonly seemsReady?: boolean;
-  /** Since the pod started, or since its worker last stopped being ready. */
+  /** When the pod started, or when its worker last stopped being ready. */
   readonly unreadySinceMs?: number;
-  /** How its container last ended. */
+  /** The container's last termination. */
   readonly lastEnd?: { readonly exitCode: number; readonly reason: string; readonly message: string };
 }

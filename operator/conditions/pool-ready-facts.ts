@@ -1,3 +1,4 @@
+// The input types for computing the `Ready` condition of a WorkerPool (see `pool-ready.ts`).
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool.ts';
 import type { PodFacts } from './pool-pods.ts';
@@ -19,15 +20,15 @@ export interface PoolReadyFacts {
   readonly problem?: PoolProblem;
   /** Why the API server refuses the Deployment's pods. */
   readonly podsRefused?: string;
-  /** The wire name of a queue whose rules by key its workers do not know. */
+  /** The broker name of a queue whose `perKey` or `unique` rules the pool's workers are too old to support. */
   readonly tooOldFor?: string;
-  /** The version of the key rules that its workers support. Absent if it is the current one. */
+  /** The version of the key rules that the pool's workers support. Absent if it is the current one. */
   readonly keyRulesVersion?: number;
   readonly pods: readonly PodFacts[];
   readonly replicas: number;
   readonly readyReplicas: number;
   /** Whether all pods come from the newest template. */
   readonly isUpToDate: boolean;
-  /** Default: no. */
+  /** Whether the pool has `spec.paused`. Default: false. */
   readonly isPaused?: boolean;
 }

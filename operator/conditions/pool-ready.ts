@@ -1,3 +1,5 @@
+// Computes the `Ready` condition of a WorkerPool. It checks the pods for known problems, such as an exceeded quota, a
+// failed image pull or a crash loop, and reports the first one with advice.
 import { cutText } from '#core/base/cut-text.ts';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
@@ -17,13 +19,13 @@ const checks: readonly Check[] = [
   podsAreRefused,
   sideContainerFails,
   imageCannotBePulled, // Before crashes: a pod that never started has none.
-  imageIsUnfit, // Before the next two, which say less.
+  imageIsUnfit, // Before the next two, whose messages are less specific.
   containerCannotBeMade,
   containerCrashes,
   workersAreTooOld,
 ];
 
-/** The first problem that keeps a pool from matching its spec and does not pass by itself. */
+/** Returns the first problem that keeps a pool from matching its spec and will not resolve by itself. */
 export function findPoolProblem(facts: PoolReadyFacts): PoolProblem | undefined {
   for (const check of checks) {
     const problem = check(facts);
@@ -32,7 +34,7 @@ export function findPoolProblem(facts: PoolReadyFacts): PoolProblem | undefined 
   return undefined;
 }
 
-/** Judges the condition `Ready`: whether a pool matches its spec. */
+/** Returns the `Ready` condition: whether a pool matches its spec. */
 export function judgePoolReady(facts: PoolReadyFacts): Verdict {
   const problem = findPoolProblem(facts);
   if (problem !== undefined) return verdict('False', problem.reason, problem.message);
@@ -42,7 +44,7 @@ export function judgePoolReady(facts: PoolReadyFacts): Verdict {
   if (readyReplicas >= replicas && isUpToDate)
     return verdict('True', 'Ready', replicas === 1 ? '1 pod is ready' : `${String(replicas)} pods are ready`);
   const message = `${String(readyReplicas)} of ${String(replicas)} pods are ready`;
-  // Pods come and go with the work, so one ready pod is enough. Without any, the pool is not ready.
+  // Pods are added and removed with the load, so one ready pod is enough. Without any, the pool is not ready.
   if (readyReplicas > 0) {
     const update = readyReplicas >= replicas ? '; new pods are replacing those with the settings of before' : '';
     return verdict('True', 'Progressing', message + update);
@@ -61,7 +63,7 @@ function podsAreRefused({ podsRefused }: PoolReadyFacts): PoolProblem | undefine
   return { reason: 'PodsRefused', message: `pods cannot be made: ${podsRefused}. ${wayOutOfRefusal(podsRefused)}` };
 }
 
-/** The API server names only those parts of a quota that the pod would exceed. */
+/** Chooses advice from the API server's error, which names only those parts of a quota that the pod would exceed. */
 function wayOutOfRefusal(said: string): string {
   if (/requested: (\S+,)?(count\/)?pods=/.test(said))
     return 'The quota limits the number of pods: have it raised, or end other pods of the namespace';
@@ -137,7 +139,7 @@ function workersAreTooOld({ tooOldFor, keyRulesVersion, runtime, image }: PoolRe
   return { reason: 'WorkersTooOld', message };
 }
 
-/** A worker that was asked to stop ends with one of these, or is killed. */
+/** The exit codes of a worker that was told to stop, or was then killed. */
 const codesAfterStop: ReadonlySet<number | undefined> = new Set([0, 137, 143]);
 
 function likelyCause({ lastEnd }: PodFacts, { runtime, hasOwnProbe }: PoolReadyFacts): string {

@@ -1,3 +1,5 @@
+// Decides whether a WorkerPool is stuck, meaning that it cannot run the pods that it requests. Other pools that serve
+// the same queues then scale up to do its share of the work.
 import { durationText } from '#core/base/duration-text.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pool-pods.ts';
@@ -5,24 +7,24 @@ import { judgePodsSchedulable } from './pods-schedulable.ts';
 import type { PoolReadyFacts } from './pool-ready-facts.ts';
 import { findPoolProblem } from './pool-ready.ts';
 
-/** Why a pool cannot run the pods that it asks for. */
+/** Why a pool cannot run the pods that it requests. */
 export interface StuckPool {
   /** The condition of the WorkerPool that shows the problem. */
   readonly condition: 'Ready' | 'PodsSchedulable';
   readonly reason: string;
-  /** Includes what the user can do about it. */
+  /** Describes the problem and what the user can do about it. */
   readonly message: string;
-  /** Pods that are ready in spite of the problem. */
+  /** The number of pods that are ready despite the problem. */
   readonly running: number;
   /**
-   * The pods are only slow to start, for example because of a large image. Other pools do the work until then, but
-   * nothing is wrong yet.
+   * Set if the pods are only slow to start, for example because of a large image. Other pools do the work meanwhile,
+   * but nothing is wrong yet.
    */
   readonly isStarting?: boolean;
 }
 
 export interface StuckVerdict {
-  /** `Unknown`: no pod tells whether the pool can run. */
+  /** `Unknown`: no pod shows whether the pool can run. */
   readonly state: 'Stuck' | 'Able' | 'Unknown';
   readonly stuck?: StuckPool;
   /** When the verdict may change even if nothing else does. */
@@ -30,15 +32,18 @@ export interface StuckVerdict {
 }
 
 /**
- * A cluster autoscaler that can add a node has begun within this time. Tasks then go to other pools without waiting for
- * the node.
+ * How long a pod may be unschedulable. A cluster autoscaler that can add a node has started to do so by then. Tasks
+ * then go to other pools without waiting for the node.
  */
 const nodeWithinMs = 60_000;
-/** After this long other pools may do the work. Large images take longer to pull, but the pods still start. */
+/**
+ * How long a pod may take to start before other pools may do the work. Large images take longer to pull, but their pods
+ * still start.
+ */
 const startWithinMs = 30_000;
-/** No image takes this long to pull, so something else is wrong. */
+/** A pod that is not ready after this time is considered hung, because no image pull takes that long. */
 const hangsAfterMs = 600_000;
-/** A worker that crashed repeatedly must run for this long before it counts as ready. */
+/** How long a worker that crashed repeatedly must run before it counts as ready. */
 const steadyAfterMs = 30_000;
 
 /** Problems with these reasons say nothing about the pool's pods. */
@@ -49,7 +54,7 @@ const ofOthers: ReadonlySet<string | undefined> = new Set([
   'Deleting',
 ]);
 
-/** Whether a pool can run the pods that it asks for. Other pools leave work to it only then. */
+/** Decides whether a pool can run the pods that it requests. Other pools leave work to it only if it can. */
 export function judgeStuck(facts: PoolReadyFacts, nowMs: number): StuckVerdict {
   if (ofOthers.has(facts.problem?.reason)) return { state: 'Unknown' };
   const pods = facts.pods.map((pod) => (isShaky(pod, nowMs) ? { ...pod, isReady: false } : pod));
@@ -61,10 +66,13 @@ export function judgeStuck(facts: PoolReadyFacts, nowMs: number): StuckVerdict {
   return { state: running > 0 ? 'Able' : 'Unknown', ...again };
 }
 
-/** The condition `Ready` of a pool, which does not call pods that do not come "being started". */
+/**
+ * Changes the reason of a pool's `Ready` condition from `Progressing` to `Stuck` or `PartlyStuck` if its missing pods
+ * are not going to start.
+ */
 export function withStuck(ready: Verdict, { stuck }: StuckVerdict): Verdict {
   if (ready.reason !== 'Progressing' || stuck === undefined || stuck.isStarting === true) return ready;
-  // A worker that has just come back from its crashes is ready, though other pools do not count on it yet.
+  // A worker that has just recovered from a crash loop is ready, although other pools do not rely on it yet.
   if (stuck.condition === 'Ready' && stuck.reason !== 'Progressing') return ready;
   return { ...ready, reason: ready.status === 'True' ? 'PartlyStuck' : 'Stuck', message: stuck.message };
 }

@@ -1,26 +1,27 @@
-/** The condition RedisMemoryAvailable, which all TaskQueues of a connection share, and when its message is renewed. */
+// Computes the `RedisMemoryAvailable` condition, which all TaskQueues of a connection share. The message says how full
+// Redis is, what uses the memory and how to free it. Also decides when that message needs an update.
 
 import { isMemoryLow, WARNING_RATIO, type MemoryState, type ServerMemory } from '#core/connection/redis-memory.ts';
 import type { RedisMemoryReason } from '#core/resources/redis-memory-reasons.ts';
 import type { Verdict } from './condition-list.ts';
 
-/** Data of the connection whose size is known. */
+/** A kind of data in a connection's Redis whose size is known. */
 export interface MemoryConsumer {
   readonly server: string;
-  /** Such as `the logs of tasks`. */
+  /** A description for the message, such as `the logs of tasks`. */
   readonly what: string;
   readonly bytes: number;
-  /** How a user frees this memory, if that is possible at once. */
+  /** How a user can free this memory, if that is possible immediately. */
   readonly remedy?: string;
 }
 
-/** The figures that a message was made from, and when. */
+/** The memory readings from which the current message was built, and when it was built. */
 export interface ReportedMemory {
   readonly servers: readonly ServerMemory[];
   readonly atMs: number;
 }
 
-/** The worst first. */
+/** The condition's status for each reason, ordered from worst to best. */
 const statuses: Readonly<Record<RedisMemoryReason, Verdict['status']>> = {
   RedisFull: 'False',
   RedisNearlyFull: 'False',
@@ -36,8 +37,8 @@ const MAX_CONSUMERS = 4;
 const MIN_CONSUMER_RATIO = 0.02;
 
 /**
- * Whether the message has to be made again. Each new message is a status write for every TaskQueue of the connection.
- * So figures that merely move are renewed once a minute at most, and only if they have moved noticeably.
+ * Returns whether the message must be rebuilt. Each new message costs a status write for every TaskQueue of the
+ * connection, so changed numbers alone cause an update at most once a minute, and only if the change is significant.
  */
 export function isReportOutdated(reported: ReportedMemory, servers: readonly ServerMemory[], nowMs: number): boolean {
   const ageMs = nowMs - reported.atMs;

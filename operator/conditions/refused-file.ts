@@ -1,7 +1,10 @@
-/** How Python and Node report a file that they may not use. */
+// Recognizes a worker that crashed on a "permission denied" or "read-only file system" error, and provides advice for
+// the pool's `Ready` condition.
+
+/** Matches the messages of Python and Node for EACCES and EROFS. */
 const refused = /\[Errno (?:13|30)\] [^:]+: '|\b(?:EACCES|EROFS): /;
 
-/** The way out for a worker whose last words name such a file. Many images were only ever run as root. */
+/** Returns advice if a worker's last output contains such an error. Many images have only ever been run as root. */
 export function wayOutOfRefusedFile(said: string, runtime: string | undefined): string | undefined {
   if (!refused.test(said)) return undefined;
   const volume = 'add an emptyDir to spec.volumes at a folder that holds no code';

@@ -1,3 +1,4 @@
+// Computes the `ScalingLimited` condition of a WorkerPool from the autoscaler's decision.
 import type { ScalingLimit, ScalingSpec, ScalingVerdict } from '#core/scaling/decide.ts';
 import type { ScaleInWait } from '#core/scaling/scale-in.ts';
 import type { Verdict } from './condition-list.ts';
@@ -26,7 +27,7 @@ const statuses: Readonly<Record<ScalingLimit, Verdict['status']>> = {
   UnknownDepth: 'Unknown',
 };
 
-/** Judges whether `minReplicas` or `maxReplicas` keeps the number of pods from what the work asks for. */
+/** Returns whether `minReplicas` or `maxReplicas` keeps the number of pods from matching the demand. */
 export function judgeScalingLimited(facts: ScalingFacts): Verdict {
   const { limit } = facts.verdict;
   return { type: 'ScalingLimited', status: statuses[limit], reason: limit, message: messages[limit](facts) };

@@ -1,3 +1,5 @@
+// Computes the `SettingsSafe` condition of a Celery WorkerPool from the concerns that its workers report about the
+// app's settings.
 import { troublesOf, type Concerns } from '#core/celery/settings/setting-concerns.ts';
 import { noticesOf } from '#core/celery/settings/setting-notices.ts';
 import type { SettingsSafeReason } from '#core/resources/reasons.ts';
@@ -6,8 +8,9 @@ import type { Verdict } from './condition-list.ts';
 export type { Concerns };
 
 /**
- * Judges whether the settings of a Celery app would lose, double or hide work. Undefined while no worker has told them:
- * the last judgement then stays. Settings that are only replaced or unknown are named, and make nothing `False`.
+ * Returns whether the settings of a Celery app would lose, duplicate or hide work. Returns undefined until a worker has
+ * reported them, and the previous condition then stays. Settings that are only overridden or unknown are listed, but do
+ * not make the condition `False`.
  */
 export function judgeSettingsSafe(concerns: Concerns | undefined): Verdict | undefined {
   if (concerns === undefined) return undefined;
@@ -20,12 +23,15 @@ export function judgeSettingsSafe(concerns: Concerns | undefined): Verdict | und
   return verdict('True', 'AllSafe', 'no setting of the Celery app loses, doubles or hides work');
 }
 
-/** Workers tell all queues that their app lists or sends to. Those that have a TaskQueue are no concern. */
+/**
+ * Removes the queues that have a TaskQueue from `QueueMissing`. Workers report every queue that their app declares or
+ * sends to.
+ */
 export function withoutServedQueues(concerns: Concerns, served: ReadonlySet<string>): Concerns {
   return { ...concerns, QueueMissing: (concerns['QueueMissing'] ?? []).filter((queue) => !served.has(queue)) };
 }
 
-/** A pool that has become one of TypeScript has no settings of Celery, so nobody would judge them again. */
+/** Removes the condition from a pool whose runtime is no longer Celery, because nothing would ever update it. */
 export function withoutOldSettings<C extends { readonly type: string }>(
   conditions: readonly C[] | undefined,
   runtime: string | undefined,

@@ -1,3 +1,5 @@
+// Computes the `TakesCanvases` condition of a TaskQueue that receives canvases from Celery clients. It says whether new
+// canvases start immediately, or which limit keeps them waiting in the queue.
 import { limits } from '#core/base/limits.ts';
 import type { CanvasBound, TakesCanvasesReason } from '#core/resources/takes-canvases-reasons.ts';
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
@@ -6,7 +8,7 @@ import type { Verdict } from './condition-list.ts';
 
 const mib = 2 ** 20;
 
-/** They have no count of runs, because each change of it would be a write. */
+/** The messages contain no current count of runs, because every change of it would cost a status write. */
 const messages: Readonly<Record<CanvasBound, (maxRunning: number | undefined) => string>> = {
   MaxRunning: (maxRunning) =>
     `canvases.maxRunning is ${maxRunning} and is reached, also by runs that only wait for a queue or a retry; raise or remove it`,
@@ -24,8 +26,8 @@ const unsearched =
   '. Not all waiting canvases could be searched for those that running tasks have sent, so such a task may wait for ever';
 
 /**
- * Judges whether canvases begin as they come. A bound that is reached counts only while it holds one back. Undefined
- * while that is not known.
+ * Returns whether canvases start as they arrive, or undefined while that is unknown. A limit that is reached counts
+ * only while it keeps a canvas waiting.
  */
 export function judgeTakesCanvases(
   { canvases, paused }: Pick<TaskQueueSpec, 'canvases' | 'paused'>,
@@ -36,7 +38,7 @@ export function judgeTakesCanvases(
   if (paused === true) return verdict('False', 'Paused', 'spec.paused is true');
   if (hold === undefined || waiting === undefined) return undefined;
   const { bound, isUnsearched } = hold;
-  // Runs that wait for memory have left the queue.
+  // Runs that wait for the operator's memory have already left the queue.
   if (bound === undefined || (waiting === 0 && bound !== 'OperatorFull'))
     return verdict('True', 'NoneHeld', 'no bound holds a canvas back');
   return verdict('False', bound, messages[bound](canvases.maxRunning) + (isUnsearched ? unsearched : ''));

@@ -1,3 +1,5 @@
+// Computes the `Ready` condition of a TaskQueue. Problems that stop its tasks make it `False`. Warnings, such as a
+// missing WorkerPool, leave it `True` and change the reason and message.
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import type { RouteConflict } from '#core/routing/route-conflicts.ts';
 import type { Verdict } from './condition-list.ts';
@@ -9,27 +11,27 @@ export interface TaskQueueFacts {
   readonly connection: string;
   /** `Opening`: it is not known yet whether the connection works. */
   readonly connectionState: 'Opening' | 'Ready' | { readonly reason: TaskQueueReason; readonly message: string };
-  /** An older TaskQueue with the same wire name and connection. */
+  /** An older TaskQueue with the same queue name in the broker and the same connection. */
   readonly namesake?: string;
   readonly routeConflict?: RouteConflict;
   /** Whether the messages are canvases. Default: no. */
   readonly takesCanvases?: boolean;
-  /** A WorkerPool that serves a queue for canvases, whose messages its workers would take. */
+  /** A WorkerPool that wrongly serves this canvas queue. Its workers would take the canvases. */
   readonly intruder?: string;
-  /** The queue refuses messages at present. Default: no. */
+  /** Whether the queue currently rejects messages. Default: false. */
   readonly isFull?: boolean;
-  /** Default: no. */
+  /** Whether the queue has `spec.paused`. Default: false. */
   readonly isPaused?: boolean;
-  /** The queue has `largeValues`, and its connection names no store for them. Default: no. */
+  /** Whether the queue has `largeValues` although its connection names no store for them. Default: false. */
   readonly lacksValueStore?: boolean;
-  /** Why the store for its large values does not work. */
+  /** Why the store for the queue's large values does not work. */
   readonly valueStoreTrouble?: string;
   /** How the queue in the broker differs from the arguments of the TaskQueue. */
   readonly difference?: string;
-  /** What loses work although the queue can be used, the worst first. */
+  /** Problems that lose work although the queue can be used, the worst first. */
   readonly warnings?: readonly { readonly reason: TaskQueueReason; readonly message: string }[];
   readonly keyRulesTrouble?: KeyRulesTrouble;
-  /** A WorkerPool whose workers cannot keep the weight of the queue on its broker. */
+  /** A WorkerPool whose workers cannot apply the queue's weight on this kind of broker. */
   readonly ignoresWeight?: { readonly pool: string; readonly brokerName: string };
   /** No worker takes the waiting messages, and no WorkerPool serves the queue. */
   readonly isUnserved: boolean;
@@ -39,7 +41,7 @@ export interface TaskQueueFacts {
   readonly priorityLists: readonly string[];
 }
 
-/** Judges whether the queue can be used. Undefined while its connection is being opened. */
+/** Returns whether the queue can be used, or undefined while its connection is being opened. */
 export function judgeTaskQueueReady(facts: TaskQueueFacts): Verdict | undefined {
   const { queueName, connection, connectionState, namesake, routeConflict } = facts;
   if (connectionState === 'Opening') return undefined;
@@ -62,7 +64,7 @@ export function judgeTaskQueueReady(facts: TaskQueueFacts): Verdict | undefined 
   return judgeOpen(facts);
 }
 
-/** Judges a queue that takes messages. */
+/** Returns the condition of a queue that accepts messages. */
 function judgeOpen(facts: TaskQueueFacts): Verdict {
   const { queueName, connection, keyRulesTrouble } = facts;
   if (keyRulesTrouble?.stopsTasks === true) return notReady(keyRulesTrouble.reason, keyRulesTrouble.message);
@@ -73,7 +75,7 @@ function judgeOpen(facts: TaskQueueFacts): Verdict {
   return withWarnings(withDifference(judgeUse(facts), facts), facts);
 }
 
-/** Another trouble keeps its reason, because `why` and the Workflows of the queue go by it. */
+/** Appends the warnings. An earlier problem keeps its reason, because `why` and the queue's Workflows depend on it. */
 function withWarnings(verdict: Verdict, { warnings: others = [], keyRulesTrouble }: TaskQueueFacts): Verdict {
   const warnings = keyRulesTrouble === undefined ? others : [...others, keyRulesTrouble];
   const [worst] = warnings;
@@ -82,7 +84,9 @@ function withWarnings(verdict: Verdict, { warnings: others = [], keyRulesTrouble
   return { ...verdict, reason: verdict.reason === 'Ready' ? worst.reason : verdict.reason, message };
 }
 
-/** A queue works with any arguments, so another trouble keeps its reason. */
+/**
+ * Appends a mismatch of queue arguments. The queue works with any arguments, so an earlier problem keeps its reason.
+ */
 function withDifference(verdict: Verdict, { queueName, difference }: TaskQueueFacts): Verdict {
   if (difference === undefined) return verdict;
   const way = `correct the TaskQueue, or delete ${queueName} in the broker when it is empty, and the operator makes it again`;
@@ -90,7 +94,7 @@ function withDifference(verdict: Verdict, { queueName, difference }: TaskQueueFa
   return { ...verdict, reason: verdict.reason === 'Ready' ? 'QueueArgumentsDiffer' : verdict.reason, message };
 }
 
-/** Judges a queue that can be used. */
+/** Returns the condition of a queue that can be used. */
 function judgeUse(facts: TaskQueueFacts): Verdict {
   const { queueName, connection } = facts;
   if (facts.takesCanvases === true) {
@@ -108,7 +112,7 @@ function judgeUse(facts: TaskQueueFacts): Verdict {
   return judgeWork(message, facts);
 }
 
-/** Judges whether the tasks of a queue get done. `message` says where they go. */
+/** Reports whether the tasks of a queue get done. `message` says where they are sent. */
 function judgeWork(message: string, facts: TaskQueueFacts): Verdict {
   const { valueStoreTrouble: trouble, brokenPool } = facts;
   if (brokenPool !== undefined)

@@ -1,3 +1,5 @@
+// Detects that a WorkerPool's image cannot run a worker: it has no Python, the launcher refuses to start Celery, or no
+// worker comes online. `pool-ready.ts` reports the result in the `Ready` condition.
 import { cutText } from '#core/base/cut-text.ts';
 import { unfitExitCode } from '#core/celery/launcher-terms.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
@@ -16,10 +18,13 @@ const launcherReasons: ReadonlySet<string> = new Set<WorkerPoolReadyReason>([
   'QueueIsStream',
 ]);
 
-/** A worker reports a second after its start, or later if it has much to load. */
+/**
+ * How long a container may run before its worker must have come online. A worker reports a second after it starts, or
+ * later if it has much to load.
+ */
 export const silentAfterMs = 60_000;
 
-/** Why an image can run no worker of the pool's runtime. */
+/** Returns why the image cannot run a worker of the pool's runtime, if that is the case. */
 export function imageIsUnfit(facts: PoolReadyFacts): PoolProblem | undefined {
   return pythonIsMissing(facts) ?? celeryCannotStart(facts) ?? nobodyReports(facts);
 }
@@ -41,7 +46,7 @@ function refusalOf(lastEnd: PodFacts['lastEnd']): PoolProblem | undefined {
   return { reason: reason as WorkerPoolReadyReason, message: cutText(lastEnd.message.slice(end + 2), 800) };
 }
 
-/** What container runtimes say when the image lacks the program: runc, then crun. */
+/** Matches the errors of runc and crun for an executable that is missing from the image. */
 const noProgram = /exec: "?([^":]+)"?: .*(?:not found|no such file)|executable file `([^`]+)` not found/;
 
 function pythonIsMissing({ pods, image, runtime }: PoolReadyFacts): PoolProblem | undefined {

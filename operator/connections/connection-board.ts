@@ -1,11 +1,13 @@
+// An observable map from each connection to the latest finding of a background job, such as unresponsive workers or the
+// memory use of Redis. Jobs write to it, and controllers read it and subscribe to changes.
 import type { ConnectionRef } from './connection-state.ts';
 
-/** Takes what was found on a connection. Undefined: it is no longer known. */
+/** Accepts a job's finding for a connection. Undefined clears the finding. */
 export interface Noting<T> {
   note(ref: ConnectionRef, found: T | undefined): void;
 }
 
-/** What a background job has found on each connection, for controllers to read. */
+/** The latest finding of one background job for each connection. */
 export class ConnectionBoard<T> implements Noting<T> {
   readonly #byNamespace = new Map<string, Map<string, T>>();
   readonly #listeners = new Set<(ref: ConnectionRef) => void>();
@@ -28,7 +30,7 @@ export class ConnectionBoard<T> implements Noting<T> {
     for (const listener of this.#listeners) listener(ref);
   }
 
-  /** Calls the listener with each connection that has another finding than before. */
+  /** Calls the listener with each connection whose finding has changed. */
   subscribe(listener: (ref: ConnectionRef) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

@@ -1,3 +1,6 @@
+// Keeps two namespaces from using the same Redis database and key prefix by accident. The first namespace to open a
+// connection stores a claim in Redis. Others are refused, unless `sharedConnections` allows them or the claim was
+// abandoned by a deleted namespace.
 import type { Redis } from 'ioredis';
 import { serverText, type RedisAddress } from '#core/connection/redis-address.ts';
 import { abandonedBy, claimDatabase, claimKey, endClaim, reportClaim, type Claimant } from '#io/redis/claim.ts';
@@ -6,12 +9,12 @@ import type { ConnectionFailure } from './connection-state.ts';
 /** Whether two namespaces may use one database and prefix together. */
 export type MaySharePredicate = (one: string, other: string) => boolean;
 
-/** Whether two namespaces are in the same of these groups. */
+/** Returns a predicate that is true if both namespaces are in one of the groups. */
 export function mayShareIn(groups: readonly (readonly string[])[]): MaySharePredicate {
   return (one, other) => groups.some((group) => group.includes(one) && group.includes(other));
 }
 
-/** Whether this cluster has no namespace of this name and UID. False if that is not known. */
+/** Whether the namespace with this name and UID no longer exists in this cluster. False if unknown. */
 export type IsGonePredicate = (namespace: string, uid: string) => Promise<boolean>;
 
 export interface ClaimRules {
@@ -25,7 +28,7 @@ interface Place {
   readonly prefix: string;
 }
 
-/** Claims a database and prefix for a namespace. Returns a failure if they belong to another one. */
+/** Claims a database and prefix for a namespace. Returns a failure if they belong to another namespace. */
 export async function claimPlace(
   namespace: string,
   place: Place,
@@ -55,12 +58,12 @@ export class ConnectionClaims {
     this.#claimant = claimant;
   }
 
-  /** Reports that they are in use. A claim without a report for a day can be taken over. */
+  /** Refreshes the claims. A claim that has not been refreshed for a day can be taken over. */
   async report(): Promise<void> {
     for (const place of this.#places) await reportClaim(place, this.#claimant);
   }
 
-  /** Frees them for other namespaces. */
+  /** Releases the claims, so that other namespaces can use the databases and prefixes. */
   async end(): Promise<void> {
     for (const place of this.#places) await endClaim(place, this.#claimant.namespace);
   }

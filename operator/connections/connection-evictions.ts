@@ -1,3 +1,5 @@
+// Detects that a Redis of a connection evicts keys, or is configured so that it could. `ConnectionKeeper` polls this
+// and puts the warning into the connection's state.
 import type { Redis } from 'ioredis';
 import { serverText, type RedisAddress } from '#core/connection/redis-address.ts';
 import { EvictionWatch } from '#io/redis/eviction-watch.ts';
@@ -10,7 +12,7 @@ interface Side {
   readonly server: RedisServer;
 }
 
-/** Whether a Redis of a connection evicts keys. */
+/** Watches each distinct Redis server of a connection for key eviction. */
 export class ConnectionEvictions {
   readonly #watches: readonly { readonly address: RedisAddress; readonly watch: EvictionWatch }[];
 

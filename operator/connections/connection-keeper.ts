@@ -1,3 +1,5 @@
+// The reconnect and health-check loop of one connection to a broker and result backend. `ConnectionRegistry` runs one
+// supervisor for each connection Secret in use.
 import { backoffMs } from '#core/base/backoff.ts';
 import { defined } from '#core/base/defined.ts';
 import type { Log } from '#core/base/log.ts';
@@ -26,26 +28,26 @@ export interface KeeperOptions {
   readonly allowedHosts: readonly string[];
   readonly mayShare: MaySharePredicate;
   readonly log: Log;
-  /** How a connection is opened. Default: to the Redis that its Secret names. */
+  /** Opens a connection. Default: connects to the Redis that the Secret names. */
   readonly open?: typeof openConnection;
-  /** Default: those of the process. */
+  /** Default: the timers of the process. */
   readonly timers?: Timers;
 }
 
 const backoff = { baseMs: 500, capMs: 8_000 };
 /**
- * Backoff for a server that answers but takes no writes. It is shorter, because a user who gives the server room wants
- * to see work go on.
+ * Backoff for a server that responds but refuses writes. It is shorter, because a user who frees memory on the server
+ * expects work to resume at once.
  */
 const refusedBackoff = { baseMs: 500, capMs: 1_000 };
-/** How often the servers of a working connection are asked whether they live and take writes. */
+/** How often the servers of an open connection are probed for liveness and writability. */
 const askEveryMs = 1_000;
-/** How often its Secret is read again. */
+/** How often the Secret of an open connection is read again. */
 const checkEveryMs = 5_000;
 
 /**
- * Keeps one connection open: opens it, notices when it breaks or its Secret changes, and opens it again, without end.
- * A repaired Secret or server is noticed within seconds.
+ * Keeps one connection open: reopens it whenever it breaks or its Secret changes, and never stops retrying. A repaired
+ * Secret or server is noticed within seconds.
  */
 export class ConnectionKeeper {
   readonly ref: ConnectionRef;
@@ -94,7 +96,7 @@ export class ConnectionKeeper {
     this.#state = { state: 'Opening' };
   }
 
-  /** Opens the connection and holds it. Resolves when it has to be opened anew, or could not be opened. */
+  /** Opens the connection and monitors it. Resolves when it must be reopened, or could not be opened. */
   async #openAndHold(): Promise<void> {
     const opened = await this.#open();
     if (!opened.ok) {
@@ -126,8 +128,8 @@ export class ConnectionKeeper {
   }
 
   /**
-   * Resolves to undefined when the connection broke or its Secret changed, and to a new connection when only that one
-   * takes writes.
+   * Probes an open connection periodically. Resolves to undefined when the connection breaks or its Secret changes, and
+   * to a replacement connection if that accepts writes and this one does not.
    */
   async #hold(connection: OpenConnection): Promise<OpenConnection | undefined> {
     const broken = new AbortController();
@@ -158,23 +160,23 @@ export class ConnectionKeeper {
     try {
       const read = await readConnectionSecret(client, this.ref, allowedHosts);
       if (read.ok) return read.value.version === connection.version;
-      // When a namespace is being deleted, its Secret may go first. The connection is still needed to stop what runs
-      // there.
+      // When a namespace is being deleted, its Secret may be removed first. The connection is still needed to stop the
+      // runs in that namespace.
       if (read.error.reason !== 'ConnectionNotFound') return false;
       const { namespace } = this.ref;
       if ((await namespaceDeletedAt(client, namespace)) !== undefined) return true;
       if (await isNamespaceGone(client, namespace, this.#cluster)) await connection.claims?.end();
       return false;
     } catch (error) {
-      // An API server that does not answer is no reason to give up a connection that works.
+      // An unreachable API server is no reason to close a working connection.
       log.debug({ ...this.ref, err: error }, 'a connection Secret could not be read again');
       return true;
     }
   }
 
   /**
-   * Looks for a Redis that takes writes, if ours does not. After a failover the host name leads to another server, while our connection
-   * stays with the one that became a replica.
+   * Tries to open a writable connection if the current one refuses writes. After a failover the host name resolves to
+   * the new primary, while the open socket stays with the server that became a replica.
    */
   async #findSuccessor(refused: WritesRefusal | undefined): Promise<OpenConnection | undefined> {
     if (refused === undefined || refused.isReportedByBroker === true) return undefined;
@@ -196,7 +198,7 @@ export class ConnectionKeeper {
     this.#onChange();
   }
 
-  /** Waits. Resolves to false when the signal aborts first. */
+  /** Sleeps for `ms`. Resolves to false if the signal aborts first. */
   #hasRested(ms: number, signal: AbortSignal): Promise<boolean> {
     return rest(this.#timers, ms, signal).then(
       () => true,

@@ -1,15 +1,23 @@
+// The operator's pool of connections to brokers and result backends, one for each connection Secret. Controllers and
+// jobs get connections here. Each is opened on first use and closed when it has been idle for a while.
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '#io/process-timers.ts';
 import type { Share } from '../shares/share.ts';
 import { ConnectionKeeper, type KeeperOptions } from './connection-keeper.ts';
 import { connectionKeyOf, type ConnectionRef, type ConnectionState, type OpenConnection } from './connection-state.ts';
 
-/** A connection that no TaskQueue names is closed if nobody has asked for it in this time. Jobs ask for all open ones. */
+/**
+ * A connection that no TaskQueue names is closed if it has not been requested for this long. Jobs request every open
+ * connection.
+ */
 const idleMs = 10 * 60_000;
 const sweepEveryMs = 60_000;
 
 interface RegistryOptions extends KeeperOptions {
-  /** Connections of other namespaces stay `Opening`, because another operator works there. Default: all namespaces. */
+  /**
+   * This operator's partition. Connections of other namespaces stay `Opening`, because another operator leads there.
+   * Default: all namespaces.
+   */
   readonly share?: Share | undefined;
 }
 
@@ -18,7 +26,7 @@ interface Entry {
   askedAtMs: number;
 }
 
-/** Every connection in use: one pair of clients for each Secret, opened when first asked for. */
+/** All connections in use, with one pair of Redis clients for each Secret. */
 export class ConnectionRegistry {
   readonly #options: RegistryOptions;
   readonly #entries = new Map<string, Entry>();
@@ -36,7 +44,10 @@ export class ConnectionRegistry {
     this.#sweepLater();
   }
 
-  /** Returns the state of a connection. The first call begins to open it, and listeners hear of every later change. */
+  /**
+   * Returns the state of a connection. The first call starts opening it, and listeners are notified of every later
+   * change.
+   */
   get(ref: ConnectionRef): ConnectionState {
     if (this.#isClosed || this.#options.share?.has(ref.namespace) === false) return { state: 'Opening' };
     const entry = this.#entries.get(connectionKeyOf(ref)) ?? this.#open(ref);
@@ -49,14 +60,14 @@ export class ConnectionRegistry {
     return new Set([...this.#entries.values()].map(({ keeper }) => keeper.ref.namespace));
   }
 
-  /** Every connection that works now. */
+  /** Lists the connections that are `Ready`. */
   listReady(): OpenConnection[] {
     return [...this.#entries.values()].flatMap(({ keeper }) =>
       keeper.state.state === 'Ready' ? [keeper.state.connection] : [],
     );
   }
 
-  /** Calls `listener` whenever the state of a connection changes. The returned function ends that. */
+  /** Calls `listener` whenever the state of a connection changes. Returns a function that unsubscribes. */
   subscribe(listener: (ref: ConnectionRef) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

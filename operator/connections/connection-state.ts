@@ -1,3 +1,5 @@
+// Types for the state of a connection (a Secret that names a broker and a result backend): opening, ready with its
+// Redis clients, or failed with a reason. Controllers and jobs read these states from `ConnectionRegistry`.
 import type { Redis } from 'ioredis';
 import type { Connection } from '#core/connection/connection.ts';
 import type { OpenBroker } from '#io/brokers/open.ts';
@@ -11,7 +13,7 @@ export interface ConnectionRef {
 }
 
 /**
- * A connection that works. Its clients do not reconnect after a break. Instead the state leaves `Ready`, and the next
+ * A working connection. Its clients do not reconnect after a break. Instead the state leaves `Ready`, and the next
  * `Ready` has a new `OpenConnection`.
  */
 export interface OpenConnection extends OpenBroker {
@@ -23,46 +25,53 @@ export interface OpenConnection extends OpenBroker {
   readonly ignoresScanDenied?: boolean | undefined;
   /** Empty or absent if the operator may not read the namespace. */
   readonly namespaceUid?: string | undefined;
-  /** The Redis that is the broker, or keeps its books. It is here to be watched and closed: ask `broker` about queues. */
+  /**
+   * Client of the Redis that is the broker or, with RabbitMQ, stores the in-flight records. It is exposed only to be
+   * monitored and closed: use `broker` for queue operations.
+   */
   readonly brokerClient: Redis;
   /** The same client as `brokerClient` when both addresses are the same. */
   readonly results: Redis;
   /** Redis' `run_id`. Equal to `brokerRunId` exactly when broker and results are one server, whatever their databases. */
   readonly resultsRunId: string;
-  /** The claims on the databases. Absent if nobody else can use them. */
+  /** The namespace's claims on the Redis databases. Absent if no other namespace can use them. */
   readonly claims?: { readonly report: () => Promise<void>; readonly end: () => Promise<void> };
-  /** Whether a Redis deletes keys, as of the last `look`. Absent if the stores cannot. */
+  /** Whether a Redis evicts keys, as of the last poll. Absent for stores that cannot evict. */
   readonly evictions?: { readonly warning: ConnectionFailure | undefined; look(nowMs: number): Promise<void> };
 }
 
-/** Why a connection cannot be used: a reason of the condition Ready, and a sentence for a person. */
+/** Why a connection cannot be used: the reason for the Ready condition, and a human-readable message. */
 export interface ConnectionFailure {
   readonly reason: TaskQueueReason;
   readonly message: string;
 }
 
-/** A server of a connection takes no writes at present. */
+/** Describes a server of a connection that currently refuses writes. */
 export interface WritesRefusal {
   readonly failure: ConnectionFailure;
   /** True when this is the server that holds runs and results. */
   readonly isHome: boolean;
-  /** True when the only trouble is a full Redis. Workers then start, take messages and acknowledge them. */
+  /** True when the only problem is a full Redis. Workers can then still start, claim messages and acknowledge them. */
   readonly isFull?: boolean;
-  /** True when each full Redis has reserve left, so that results are stored and runs go on. */
+  /** True when every full Redis has some of its memory reserve left, so results are stored and runs continue. */
   readonly hasReserve?: boolean;
-  /** True when only `broker.findFailure` reports it. That server may also be away. The broker reconnects by itself. */
+  /**
+   * True when only `broker.findFailure` reports the refusal. The broker may also be unreachable; it reconnects by
+   * itself.
+   */
   readonly isReportedByBroker?: true;
 }
 
 /**
- * The life of a connection.
+ * The lifecycle of a connection:
  *
- *   Opening ──▶ Ready ──broken, or the Secret changed──▶ Opening
- *      └──▶ Failed ──tried again by itself──▶ Ready
+ * - `Opening` → `Ready` or `Failed`
+ * - `Ready` → `Opening`, when the connection breaks or its Secret changes
+ * - `Failed` → `Ready`, when an automatic retry succeeds
  *
  * `Opening` lasts seconds at most and does not show whether anything is wrong, so conditions stay as they are. A
- * connection whose server takes no writes stays `Ready`, because work that needs none goes on, and has a `refusal`. So
- * does one whose broker reports a failure. One whose Redis evicts keys has a `warning`.
+ * connection whose server refuses writes, or whose broker reports a failure, stays `Ready` with a `refusal`, because
+ * work that needs no writes continues. A connection whose Redis evicts keys has a `warning`.
  */
 export type ConnectionState =
   | { readonly state: 'Opening' }
@@ -78,7 +87,7 @@ export function connectionKeyOf({ namespace, name }: ConnectionRef): string {
   return `${namespace}/${name}`;
 }
 
-/** The same for connections whose results are in one server, database and prefix. */
+/** Returns a key that is equal for connections whose results are in the same server, database and prefix. */
 export function resultsPlaceOf({ resultsRunId, results, settings }: OpenConnection): string {
   return JSON.stringify([resultsRunId, results.options.db, settings.resultKeyPrefix]);
 }
@@ -89,7 +98,10 @@ export function failureOf(state: ConnectionState | undefined): ConnectionFailure
   return state?.state === 'Ready' ? state.refusal?.failure : undefined;
 }
 
-/** Whether workers can start on a connection, and be told to rest. A full Redis needs them in order to drain. */
+/**
+ * Whether workers can start on a connection and be cordoned. True for a full Redis too, because it needs workers to
+ * empty its queues.
+ */
 export function isOpenToWorkers(state: ConnectionState | undefined): boolean {
   return state?.state === 'Ready' && (state.refusal === undefined || state.refusal.isFull === true);
 }

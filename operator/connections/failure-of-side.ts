@@ -1,7 +1,9 @@
 import type { ServerFailure } from '#io/server-failure.ts';
 import type { ConnectionFailure } from './connection-state.ts';
 
-/** What is wrong with the server on one side of a connection, as a condition says it. */
+/**
+ * Converts a failure of the broker or the result backend into the reason and message of a TaskQueue's Ready condition.
+ */
 export function failureOfSide(side: 'broker' | 'results', failure: ServerFailure): ConnectionFailure {
   const unreachable = side === 'broker' ? 'BrokerUnreachable' : 'ResultsUnreachable';
   return {

@@ -1,10 +1,13 @@
+// The health probe of an open connection: checks that its broker and result backend still accept writes. A Redis that
+// is full, or has become a replica, does not.
 import { probeWrites } from '#io/redis/probe-writes.ts';
 import type { ConnectionFailure, OpenConnection, WritesRefusal } from './connection-state.ts';
 import { failureOfSide } from './failure-of-side.ts';
 
 /**
- * Asks the servers of a connection whether they take writes; undefined when all do. Rejects when a Redis does not answer.
- * A failure that the broker reports is a refusal: what runs goes on, because its results are in Redis.
+ * Returns why a server of the connection refuses writes, or undefined if all accept them. Rejects if a Redis does not
+ * respond. A failure that the broker reports counts as a refusal, not as a broken connection: running tasks continue,
+ * because their results are in Redis.
  */
 export async function findRefusal({
   brokerClient,

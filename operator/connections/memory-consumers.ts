@@ -1,4 +1,7 @@
-/** Estimates what takes the memory of a connection's Redis servers, from keys whose names are known. It scans nothing. */
+// Estimates what uses the memory of a connection's Redis servers (queues, dead letters, logs, history, cache), for the
+// warning that Redis is low on memory. It measures only keys whose names are known, and never scans.
+
+/** Redis keys that are reported together as one consumer of memory. */
 
 import { serverText } from '#core/connection/redis-address.ts';
 import { counted } from '#core/why/why.ts';
@@ -17,7 +20,7 @@ interface KeyGroup extends Pick<MemoryConsumer, 'what' | 'remedy'> {
   readonly keys: readonly string[];
 }
 
-/** For each kind of message, only the queues that have the most are measured. */
+/** For each kind of message, only this many of the longest queues are measured. */
 const MAX_QUEUES = 10;
 
 /** Whether broker and results are in one Redis server. With RabbitMQ they always are. */

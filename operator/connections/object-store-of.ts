@@ -1,3 +1,5 @@
+// Creates the operator's S3 client for the object store that holds a connection's large values. The operator uses its
+// own cloud identity only for the locations that an administrator has listed in `identityPlaces`.
 import { isIdentityPlace } from '#core/connection/identity-places.ts';
 import type { ObjectStoreAddress } from '#core/connection/value-address.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
@@ -6,7 +8,7 @@ import { ValueStoreFailure } from '#io/values/value-store.ts';
 import type { Config } from '../config.ts';
 import type { OpenConnection } from './connection-state.ts';
 
-/** The object store of a connection, as the operator uses it. Undefined if it has none. */
+/** Returns undefined if the connection has no object store. */
 export function objectStoreOf(
   { ref, settings: { values: address, ca } }: Pick<OpenConnection, 'ref' | 'settings'>,
   { identity, identityPlaces = [] }: Pick<Config, 'identity' | 'identityPlaces'>,

@@ -1,3 +1,5 @@
+// Opens the broker and the result backend that a connection Secret names. `ConnectionKeeper` calls this for every
+// attempt to connect.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
@@ -20,7 +22,7 @@ import { failureOfSide } from './failure-of-side.ts';
 import { openSubscriber } from './open-subscriber.ts';
 import type { ReadSettings } from './secret-reader.ts';
 
-/** One side of a connection: where its Redis is and what its keys begin with. */
+/** One side of a connection, the broker or the results: its Redis address and key prefix. */
 interface Side {
   readonly role: 'broker' | 'results';
   readonly address: RedisAddress;
@@ -33,7 +35,7 @@ interface OpenSide extends Side {
   readonly server: RedisServer;
 }
 
-/** After this long without an answer, a command fails and its server counts as lost. */
+/** A command fails after this long without a reply, and its server is then considered lost. */
 const commandTimeoutMs = 10_000;
 
 /**

@@ -1,3 +1,5 @@
+// Reads a connection Secret from the Kubernetes API and parses it into the addresses of the broker and the result
+// backend. Hosts that `allowedHosts` does not permit are rejected.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { type Connection, connectionSecretType, parseConnection } from '#core/connection/connection.ts';
 import { ignoreScanDeniedAnnotation } from '#core/connection/scan-annotation.ts';

@@ -1,3 +1,5 @@
+// The generic reconcile loop that all of the operator's controllers share, as in controller-runtime: a work queue of
+// object keys, with retries, delayed requeues and metrics.
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
@@ -24,13 +26,13 @@ export interface Controller {
 }
 
 export interface RunningController {
-  /** Asks for the object to be reconciled. Cheap, and harmless when repeated. */
+  /** Queues the object for reconciliation. Cheap and idempotent. */
   enqueue(key: string): void;
   /** Starts no further reconciliation. Resolves when the current ones have ended. */
   close(): Promise<void>;
 }
 
-/** A controller with the sizes of its queue. */
+/** A running controller that also exposes the statistics of its work queue. */
 export interface ControllerLoop extends RunningController {
   /** How many objects wait to be reconciled, and how many are being reconciled. */
   readonly size: WorkQueue['size'];
@@ -41,11 +43,11 @@ export interface ControllerOptions {
   readonly concurrency: number;
   readonly log: Log;
   readonly signal: AbortSignal;
-  /** Keys of other namespaces are passed over. Default: all namespaces. */
+  /** This operator's partition. Keys of other namespaces are skipped. Default: all namespaces. */
   readonly share?: Share | undefined;
   /** Default: the timers of the process. */
   readonly timers?: Timers;
-  /** Default: nobody observes the controller. */
+  /** Default: no metrics are recorded. */
   readonly telemetry?: Telemetry | undefined;
 }
 
@@ -60,7 +62,8 @@ export function runController(controller: Controller, options: ControllerOptions
       outcome = 'done';
       return requeue;
     } catch (error) {
-      // The object changed meanwhile, as happens every day. An alert counts what fails.
+      // A conflict is routine: the object changed in the meantime. It must not count towards the alert on failed
+      // reconciliations.
       if (isKubeError(error, 'Conflict')) outcome = 'done';
       throw error;
     } finally {
@@ -70,7 +73,7 @@ export function runController(controller: Controller, options: ControllerOptions
   const queue = new WorkQueue({
     concurrency,
     timers,
-    // Work takes no time on a simulated clock.
+    // Time slicing applies only with real timers, because work takes no time on a simulated clock.
     ...(timers === processTimers ? { slice: eventLoopSlice() } : {}),
     work: async (key) => {
       if (signal.aborted || !share.has(nameOf(key).namespace)) return;
@@ -80,8 +83,8 @@ export function runController(controller: Controller, options: ControllerOptions
     onFailure: (key, error, { failures, waitMs }) => {
       if (signal.aborted) return;
       const fields = { controller: controller.name, key, failures, waitMs, err: error };
-      // A conflict means that somebody changed the object first. The controller reads it again, and there is nothing to
-      // warn of.
+      // A conflict means that somebody changed the object first. The controller reads it again, so no warning is
+      // needed.
       if (isKubeError(error, 'Conflict')) log.debug(fields, 'the object changed meanwhile; looking again');
       else log.warn(fields, 'a pass failed; trying again');
     },

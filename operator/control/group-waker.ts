@@ -1,22 +1,24 @@
+// Throttles the reconciliation of whole groups of objects, such as all Workflows of a namespace, when something that
+// they all depend on keeps changing.
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '#io/process-timers.ts';
 
 /** A group of up to this size is woken for every change. */
 const smallGroup = 50;
-/** A larger group rests this long for each member, so it costs at most 2,000 wakes a second. */
+/** A larger group has a cooldown of this long per member, so it costs at most 2,000 wakes a second. */
 const restPerMemberMs = 0.5;
 const longestRestMs = 5_000;
 
 /**
- * Wakes a group of objects, such as the Workflows of a namespace. The first change wakes the group at once. After that
- * a large group rests, and all changes during the rest wake it once. So many changes do not multiply with many members.
+ * Wakes a group of objects. The first change wakes the group at once. A large group then has a cooldown, and all
+ * changes during the cooldown are coalesced into one wake. This keeps the cost from growing with changes times members.
  */
 export class GroupWaker {
   readonly #wake: (group: string) => number;
   readonly #timers: Timers;
   readonly #resting = new Map<string, { isAsked: boolean; readonly stop: () => void }>();
 
-  /** `wake` wakes the present members of a group and returns how many objects it looked at. */
+  /** `wake` wakes the current members of a group and returns how many objects it examined. */
   constructor(wake: (group: string) => number, timers: Timers = processTimers) {
     this.#wake = wake;
     this.#timers = timers;

@@ -1,10 +1,12 @@
+// Leader election on a Kubernetes Lease. `runLeaderGate` competes for the Lease, runs the leader's work while it renews
+// the Lease, and aborts that work when the Lease is lost.
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { Lease } from '#io/kube/lease.ts';
 import { processTimers, rest } from '#io/process-timers.ts';
 
 /**
- * The times of the Lease. A leader that is cut off may continue for a while beside its successor; the fence in Redis
+ * Timing of the Lease. A leader that is cut off may keep running for a while beside its successor; the fence in Redis
  * keeps it from doing harm. A leader that is merely slow, or whose API server is slow, keeps the Lease.
  */
 export const leaseTimes = {
@@ -12,27 +14,27 @@ export const leaseTimes = {
   renewEveryMs: 1_000,
   /** The leader steps down by itself this long after it sent the request for its last successful renewal. */
   renewWithinMs: 10_000,
-  /** How often a standby checks the Lease. A hand-over takes about as long. */
+  /** How often a standby checks the Lease. A leadership handoff takes about as long. */
   retryEveryMs: 250,
 } as const;
 
-/** Renewals that may be in progress at once. The client has this many connections for them. */
+/** Maximum number of concurrent renewal requests. The client has this many connections for them. */
 const MOST_RENEWALS = 2;
 
 export interface LeaderGateOptions {
   readonly lease: Pick<Lease, 'tryAcquire' | 'renew' | 'release'>;
   readonly log: Log;
   /**
-   * The work of the leader. It begins when the Lease is won and must end soon after the signal aborts; only then is the
-   * Lease released. The Lease is also released if the work ends by itself. `isCertain`: the last renewal is so recent
-   * that nobody else can lead.
+   * The leader's work. It starts when the Lease is acquired and must end soon after the signal aborts; only then is the
+   * Lease released. The Lease is also released if the work ends by itself. `isCertain` returns true while the last
+   * renewal is so recent that no other candidate can lead.
    */
   readonly lead: (term: AbortSignal, isCertain: () => boolean) => Promise<void>;
   /** Default: the timers of the process. */
   readonly timers?: Timers;
 }
 
-/** Leads whenever it can win the Lease, until the signal aborts. */
+/** Leads whenever the Lease can be acquired, until the signal aborts. */
 export async function runLeaderGate(options: LeaderGateOptions, signal: AbortSignal): Promise<void> {
   const { timers = processTimers } = options;
   while (!signal.aborted) {
@@ -40,8 +42,8 @@ export async function runLeaderGate(options: LeaderGateOptions, signal: AbortSig
     // Counting from the request is therefore safe.
     const askedAtMs = timers.nowMs();
     const isOurs = await isAcquired(options);
-    // If the answer took too long, for example because the process slept, another candidate may have taken the Lease
-    // since. Then it is asked for again.
+    // If the response took too long, for example because the process was suspended, another candidate may have taken
+    // the Lease since. In that case it is acquired again.
     const isFresh = timers.nowMs() - askedAtMs < leaseTimes.durationSeconds * 1_000;
     if (isOurs && isFresh) await runTerm({ ...options, timers, askedAtMs }, signal);
     await hasRested(timers, leaseTimes.retryEveryMs * (0.8 + timers.chance() * 0.4), signal);
@@ -59,7 +61,7 @@ async function isAcquired({ lease, log }: LeaderGateOptions): Promise<boolean> {
 
 interface TermOptions extends LeaderGateOptions {
   readonly timers: Timers;
-  /** When the request was sent that won the Lease. */
+  /** When the request that acquired the Lease was sent. */
   readonly askedAtMs: number;
 }
 
@@ -95,13 +97,13 @@ async function runTerm(options: TermOptions, signal: AbortSignal): Promise<void>
 
 interface Renewals extends Pick<TermOptions, 'lease' | 'log' | 'timers'> {
   readonly expiry: Expiry;
-  /** Ends the term: the Lease is lost. */
+  /** Ends the term because the Lease is lost. */
   readonly lose: (error: unknown) => void;
 }
 
 /**
  * Renews the Lease until `over` aborts. Ends the term when the Lease is lost or was not renewed in time. Renewals do
- * not wait for one another's answers, so a single late or lost answer does not cost the Lease.
+ * not wait for one another, so a single late or lost response does not cost the Lease.
  */
 async function keepRenewed(renewals: Renewals, over: AbortSignal): Promise<void> {
   const asking = new Set<Promise<void>>();
@@ -157,7 +159,7 @@ class Expiry {
   }
 }
 
-/** Waits. False if the signal aborted during the wait. */
+/** Sleeps for `ms`. Resolves to false if the signal aborts first. */
 async function hasRested(timers: Timers, ms: number, signal: AbortSignal): Promise<boolean> {
   return rest(timers, ms, signal).then(
     () => true,

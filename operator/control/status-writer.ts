@@ -1,3 +1,5 @@
+// Patches the status subresource of Kubernetes objects for controllers. It skips writes that would change nothing, and
+// rate-limits the writes to each object.
 import { isSameJson } from '#core/base/same-json.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -11,8 +13,8 @@ import { processTimers } from '#io/process-timers.ts';
 import type { Requeue } from './controller.ts';
 
 /**
- * The shortest time between two writes of changed conditions. Without it, two operators that lead at once and see
- * different things would overwrite each other as fast as they can.
+ * Minimum interval between writes that change conditions, unless `quietMs` is shorter. Without it, two operators that
+ * lead at once and see different things would overwrite each other as fast as they can.
  */
 const mostQuietOfConditionsMs = 200;
 
@@ -23,15 +25,15 @@ export interface StatusWriterOptions<T extends WithStatus> {
   readonly client: KubeClient;
   readonly resource: Resource;
   readonly reflector: Reflector<T>;
-  /** The shortest time between two writes if only numbers changed. A changed condition waits less. */
+  /** Minimum interval between two writes if only numbers changed. A changed condition waits less. */
   readonly quietMs: number;
   /** Default: the timers of the process. */
   readonly timers?: Timers | undefined;
 }
 
 /**
- * Writes a status that is always computed as a whole, only if it differs from the stored one and not too often. Removes
- * members of the old status that the new one lacks.
+ * Takes a complete status and writes only the fields that differ from the stored one. Fields of the old status that the
+ * new one lacks are removed.
  */
 export class StatusWriter<T extends WithStatus> {
   readonly #options: StatusWriterOptions<T>;
@@ -42,8 +44,8 @@ export class StatusWriter<T extends WithStatus> {
   }
 
   /**
-   * Returns when to come back if the write has to wait. Throws `KubeError`: `Conflict` if the object has changed since
-   * it was read.
+   * Returns a requeue delay if the write is rate-limited. Throws a `KubeError` with `Conflict` if the object has
+   * changed since it was read.
    */
   async write(object: T, status: object): Promise<Requeue | undefined> {
     const { client, resource, reflector, quietMs, timers = processTimers } = this.#options;
@@ -68,7 +70,7 @@ export class StatusWriter<T extends WithStatus> {
   }
 }
 
-/** The members to write: changed ones, and `null` for those to remove. Undefined when there are none. */
+/** Builds the merge patch: the changed fields, and `null` for those to remove. Undefined if nothing changed. */
 function patchOf(known: object | undefined, status: object): object | undefined {
   const before = new Map<string, unknown>(Object.entries(known ?? {}));
   const changed = Object.entries(status).filter(

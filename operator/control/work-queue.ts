@@ -1,3 +1,5 @@
+// The work queue behind every controller, like client-go's: it deduplicates object keys, limits concurrency and retries
+// failures with exponential backoff. Namespaces are served round-robin, so a busy one cannot starve the others.
 import { backoffMs, type Backoff } from '#core/base/backoff.ts';
 import { NamespaceTurns } from '#core/base/namespace-turns.ts';
 import type { Timers } from '#core/base/timers.ts';
@@ -5,30 +7,35 @@ import { processTimers } from '#io/process-timers.ts';
 import type { TimeSlice } from '#io/time-slice.ts';
 
 export interface WorkQueueOptions {
-  /** How many keys are worked on at once. A few more are, if their namespaces have no other key at work. */
+  /**
+   * How many keys are processed concurrently. A few more are admitted if their namespaces have no other key in
+   * progress.
+   */
   readonly concurrency: number;
-  /** Works on one key. After a rejection the key comes back, after a wait that doubles with each failure in a row. */
+  /**
+   * Processes one key. After a rejection the key is retried, with a delay that doubles with each consecutive failure.
+   */
   readonly work: (key: string) => Promise<void>;
-  /** Called after every rejection, with the number of failures in a row and the wait until the key comes back. */
+  /** Called after every rejection, with the number of consecutive failures and the delay until the retry. */
   readonly onFailure: (key: string, error: unknown, retry: { failures: number; waitMs: number }) => void;
   /** Default: from 50 ms to 60 s. */
   readonly backoff?: Backoff;
   /** Default: the timers of the process. */
   readonly timers?: Timers;
-  /** Default: the queue keeps the thread for as long as it has keys. */
+  /** Decides when to yield to the event loop. Default: the queue does not yield while it has keys. */
   readonly slice?: TimeSlice;
 }
 
 /**
- * A queue of keys to work on. A key that is added many times is worked on once, and never twice at the same time. A key
- * that is added while it is being worked on gets another turn afterwards, so the last change is always seen. A key is
- * `namespace/name`, and namespaces take turns.
+ * A queue of `namespace/name` keys. A key that is added many times is processed once, and never concurrently with
+ * itself. A key that is added while it is being processed is processed again afterwards, so the last change is always
+ * seen.
  */
 export class WorkQueue {
   readonly #options: Required<WorkQueueOptions>;
-  /** Each with the time since which it waits, the earliest first. */
+  /** The waiting keys, each with the time at which it was added, oldest first. */
   readonly #waiting = new Map<string, number>();
-  /** The waiting keys that are not being worked on. */
+  /** The waiting keys that are not being processed, in round-robin order of their namespaces. */
   readonly #turns: NamespaceTurns<string>;
   readonly #working = new Set<string>();
   readonly #failures = new Map<string, number>();
@@ -55,7 +62,7 @@ export class WorkQueue {
     this.#startNext();
   }
 
-  /** Adds the key after a delay, unless it is added before. Of several delays the earliest counts. */
+  /** Adds the key after a delay, unless it is added earlier. If there are several delays, the earliest wins. */
   addAfter(key: string, waitMs: number): void {
     if (this.#isClosed) return;
     if (waitMs <= 0) {
@@ -71,12 +78,12 @@ export class WorkQueue {
     this.#timers.set(key, { atMs, stop });
   }
 
-  /** How many keys wait, and how many are being worked on. */
+  /** How many keys are waiting, and how many are being processed. */
   get size(): { readonly waiting: number; readonly working: number } {
     return { waiting: this.#waiting.size, working: this.#working.size };
   }
 
-  /** For how long the first waiting key has waited; 0 when none waits. */
+  /** How long the oldest key has been waiting; 0 if none is. */
   get oldestWaitMs(): number {
     const [sinceMs] = this.#waiting.values();
     return sinceMs === undefined ? 0 : this.#options.timers.nowMs() - sinceMs;

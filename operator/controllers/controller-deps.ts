@@ -1,3 +1,5 @@
+// The interfaces between the operator and its controllers: the dependencies that every controller gets, and what a
+// controller's factory returns.
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { ServerMemory } from '#core/connection/redis-memory.ts';
@@ -27,21 +29,21 @@ import type { Share } from '../shares/share.ts';
 import type { TermPorts } from '../term-ports.ts';
 
 /**
- * The dependencies of every controller. They are made anew for each term as leader, so no state of an earlier term
- * remains.
+ * The dependencies of every controller. They are created for each term as leader, so no state survives from an earlier
+ * term.
  */
 export interface ControllerDeps {
   readonly client: KubeClient;
   readonly reflectors: Reflectors;
-  /** The namespaces in which this operator works. */
+  /** The partition: the namespaces in which this operator leads. */
   readonly share: Share;
   readonly connections: ConnectionRegistry;
   readonly depths: Depths;
   /** Pools that cannot run their pods. */
   readonly stuckPools: StuckPools;
-  /** Pools that start a pod so that canvases learn the routes of their app. */
+  /** Pools that start a pod so that the operator can query their app's task routes for sent canvases. */
   readonly askedPools: AskedPools;
-  /** The bounds that queues for canvases have reached. */
+  /** The limits that canvas queues have reached. */
   readonly canvasHolds: CanvasHolds;
   /** Queues with waiting messages that no worker takes. */
   readonly stalled: StalledQueues;
@@ -57,13 +59,13 @@ export interface ControllerDeps {
   readonly redisMemoryVerdicts: ConnectionBoard<Verdict>;
   /** The engines that drive the runs, one for each connection. */
   readonly engines: EngineRegistry;
-  /** Keeps ended runs findable, and estimates when others will end. */
+  /** Records ended runs, and estimates when live runs will end. */
   readonly history: RunHistory;
   /** What runs have cost so far. */
   readonly runCosts: Pick<RunCosts, 'shownOf'>;
-  /** For which runs pools hold pods ahead. */
+  /** The runs for which pools keep pods that `startAhead` has started. */
   readonly heldPods: Pick<HeldPods, 'note'>;
-  /** The live runs that have no Workflow object. */
+  /** The live CanvasRuns: runs that have no Workflow object. */
   readonly objectless: ObjectlessRuns;
   readonly ports: TermPorts;
   readonly events: EventRecorder;
@@ -72,7 +74,7 @@ export interface ControllerDeps {
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
   readonly timers: Timers;
-  /** Default: nobody observes the operator. */
+  /** Default: no metrics or traces. */
   readonly telemetry?: Telemetry | undefined;
   /** Aborts when the term as leader is over. Nothing may be written after that. */
   readonly term: AbortSignal;
@@ -81,7 +83,7 @@ export interface ControllerDeps {
 /** A controller and the events that wake it. */
 export interface ControllerSetup {
   readonly controller: Controller;
-  /** How many objects are reconciled at once. */
+  /** How many objects are reconciled concurrently. */
   readonly concurrency: number;
   /**
    * Subscribes to every event after which an object has to be reconciled. Called once, before the first reconciliation.

@@ -9,7 +9,7 @@ import { createWorkflowTemplateController } from './workflow-template/workflow-t
 import { createRanNoteController } from './workflow/ran-notes.ts';
 import { createWorkflowController } from './workflow/workflow-setup.ts';
 
-/** Every controller of the operator. */
+/** The factories of all controllers of the operator. The leader creates and starts each of them for its term. */
 export const controllerSetups: readonly ((deps: ControllerDeps) => ControllerSetup)[] = [
   createTaskQueueController,
   createWorkerPoolController,

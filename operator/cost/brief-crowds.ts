@@ -1,6 +1,10 @@
-/** Runs with the same steps in one namespace that have ended lately. */
+// Detects bursts of similar runs that cost next to nothing. The operator marks the cost of such runs as settled in
+// their final status instead of waiting for it, because one more status write for each would be a large part of their
+// total work.
+
+/** The recently ended runs of one namespace that have the same steps. */
 export interface Crowd {
-  /** How many ended since `sinceMs`, and in the period before. */
+  /** How many ended since `sinceMs`, and how many in the period before. */
   ended: number;
   endedEarlier: number;
   sinceMs: number;
@@ -9,12 +13,12 @@ export interface Crowd {
 }
 
 const periodMs = 10_000;
-/** Fewer runs are no load for the API server, so each waits for its own notes. */
+/** Fewer runs are no load for the API server, so each waits for its own attempt events. */
 const leastRuns = 100;
-/** After a costly run, the runs with its steps wait for their own notes for so long. */
+/** After a costly run, runs with the same steps wait for their own attempt events for this long. */
 const waryMs = 60_000;
 
-/** Finds floods of runs that cost next to nothing. A write that only says so would be a large part of their work. */
+/** Counts ended runs by namespace and shape. */
 export class BriefCrowds {
   readonly #crowds = new Map<string, Crowd>();
   #sweptAtMs = 0;

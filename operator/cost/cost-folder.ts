@@ -1,3 +1,5 @@
+// Adds cost accounting to the aggregation of attempt events. It supplies each pass with the pods and runs that the
+// operator knows, schedules the charging of idle pods, and passes the confirmed costs on to status and metrics.
 import type { SeenPod } from '#core/cost/book-idle.ts';
 import { costLimits } from '#core/cost/cost-limits.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
@@ -18,7 +20,7 @@ export interface CostFolderDeps extends CostWriterDeps {
   readonly telemetry?: Telemetry | undefined;
 }
 
-/** `users` are the connections that lead to one record. */
+/** Groups connections by namespace. `users` are the connections that share one attempt record. */
 export function placesOf(users: readonly OpenConnection[]): readonly CostPlace[] {
   const byNamespace = Map.groupBy(users, ({ ref }) => ref.namespace);
   return [...byNamespace].map(([namespace, own]) => ({ namespace, connections: own.map(({ ref }) => ref.name) }));
@@ -26,14 +28,14 @@ export function placesOf(users: readonly OpenConnection[]): readonly CostPlace[]
 
 /** A new leader knows all live runs after this time. */
 const runsKnownAfterMs = 10_000;
-/** So many of the runs that were charged last are compared with their status after a break. */
+/** The number of most recently charged runs that are compared with their status after an interruption. */
 const recalledRuns = 1_000;
 
-/** Tells the fold of one record what to book, and shows what was booked. */
+/** One instance serves one attempt record. */
 export class CostFolder {
   readonly #deps: CostFolderDeps;
   readonly #writer: CostWriter;
-  /** By namespace: when all accounts were last looked at, and whether a worker was heard since. */
+  /** By namespace: when all accounts were last checked, and whether a worker has reported since. */
   readonly #rounds = new Map<string, { atMs: number; isActive: boolean }>();
   #begunAtMs = 0;
   #countsFromMs = 0;
@@ -45,19 +47,27 @@ export class CostFolder {
     this.#writer = new CostWriter(deps);
   }
 
-  /** `readUntilMs`: how far the last reader has come. A pod that has no account counts from then at the earliest. */
+  /**
+   * `readUntilMs` is how far the previous reader got. The time of a pod without an account counts from then at the
+   * earliest.
+   */
   begin(readUntilMs: number | undefined, nowMs: number): void {
     [this.#begunAtMs, this.#countsFromMs] = [nowMs, Math.min(nowMs, readUntilMs ?? nowMs)];
     this.#wasRead = readUntilMs !== undefined;
     this.#rounds.clear();
   }
 
-  /** The last leader, or a turn whose answer was lost, may have charged runs whose status does not show that. */
+  /**
+   * Reloads the latest costs. The last leader, or a pass whose response was lost, may have charged runs whose status
+   * does not show it.
+   */
   async recall(namespace: string, kept: KeptCosts): Promise<void> {
     this.#deps.runCosts.note(namespace, await kept.latestRuns(recalledRuns));
   }
 
-  /** By namespace, the pods whose idle time is due to be booked. The other namespaces cost no command. */
+  /**
+   * Returns, by namespace, the pods whose idle time is due to be charged. The other namespaces cost no Redis command.
+   */
   idleIn(places: readonly CostPlace[], nowMs: number): ReadonlyMap<string, CostSurroundings['idle']> {
     const idle = new Map<string, CostSurroundings['idle']>();
     for (const { namespace, connections } of places) {
@@ -69,7 +79,7 @@ export class CostFolder {
     return idle;
   }
 
-  /** `isBusy` says what the lease of a pod says, or undefined while leases cannot be read. */
+  /** `isBusy` returns what the lease of a pod says, or undefined while leases cannot be read. */
   surroundingsOf(
     namespace: string,
     kept: KeptCosts,
@@ -90,7 +100,7 @@ export class CostFolder {
     };
   }
 
-  /** Takes what Redis has confirmed of a turn that began at `nowMs`. */
+  /** Applies what Redis has confirmed of a pass that began at `nowMs`. */
   booked({ costs, gaps }: Pick<FoldedTurn, 'costs' | 'gaps'>, nowMs: number): void {
     const { runCosts, telemetry } = this.#deps;
     this.#overflowedAtMs = gaps.find(({ cause }) => cause === 'Overflow')?.untilMs ?? this.#overflowedAtMs;
@@ -104,7 +114,10 @@ export class CostFolder {
     }
   }
 
-  /** Call it when all notes before `readAtMs` are booked. It does not wait for the API server. */
+  /**
+   * Starts writing costs to status, without waiting for the API server. Call it when all events before `readAtMs` have
+   * been charged.
+   */
   show(places: readonly CostPlace[], readAtMs: number, open: (namespace: string) => Promise<KeptCosts>): void {
     for (const place of places) void this.#writer.write(place, readAtMs, () => open(place.namespace));
   }

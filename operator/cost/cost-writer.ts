@@ -1,3 +1,5 @@
+// Writes `status.cost` of Workflows whose cost has changed since their last regular status write, for example because
+// the last attempt events arrived after the run ended. Writes are throttled to spare the API server.
 import type { Log } from '#core/base/log.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import { isWorthShowing, mayShowCost, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
@@ -19,30 +21,30 @@ export interface CostWriterDeps {
   readonly term: AbortSignal;
 }
 
-/** A namespace, with those of its connections that lead to one record. */
+/** A namespace, with those of its connections that share one attempt record. */
 export interface CostPlace {
   readonly namespace: string;
   readonly connections: readonly string[];
 }
 
-/** The notes about a run are in the record so long after its end. */
+/** The events of a run are in the attempt record within this time after its end. */
 const notedWithinMs = 1_000;
-/** A live run's cost is written after half of its age, within these bounds. */
+/** The cost of a live run is written again after half of the run's age, within these limits. */
 const [leastPauseMs, mostPauseMs] = [30_000, 600_000];
-/** So many statuses of one namespace are written after one look at the record, one after the other. */
+/** Maximum number of statuses of one namespace that are written, sequentially, after one poll of the record. */
 const [mostLive, mostEnded] = [5, 200];
 
-/** Writes `status.cost` of Workflows when their other writes have not shown it. One serves one record. */
+/** One instance serves one attempt record. */
 export class CostWriter {
   readonly #deps: CostWriterDeps;
-  /** The namespaces in which it writes now. */
+  /** The namespaces in which a write is in progress. */
   readonly #writing = new Set<string>();
 
   constructor(deps: CostWriterDeps) {
     this.#deps = deps;
   }
 
-  /** All notes before `readAtMs` are booked. Never fails. */
+  /** All events before `readAtMs` must have been charged. Never rejects. */
   async write({ namespace, connections }: CostPlace, readAtMs: number, open: () => Promise<KeptCosts>): Promise<void> {
     const { runCosts, log } = this.#deps;
     const unshown = this.#writing.has(namespace) ? undefined : runCosts.unshownIn(namespace);
@@ -60,7 +62,7 @@ export class CostWriter {
     this.#writing.delete(namespace);
   }
 
-  /** Resolves to false if it is to be tried again. */
+  /** Resolves to false if the write must be retried. */
   async #show(run: CostedRun, cost: RunCost | undefined, readAtMs: number): Promise<boolean> {
     const { reflectors, term } = this.#deps;
     const workflow = reflectors.workflows.get(run.key ?? '');
@@ -78,7 +80,7 @@ export class CostWriter {
   }
 }
 
-/** Removes them from the set at once, so that a charge that comes during the write puts its run back. */
+/** Removes the due runs from the set immediately, so that a charge that arrives during the write adds its run again. */
 function takeDue(unshown: Set<CostedRun>, connections: readonly string[], nowMs: number): CostedRun[] {
   const due = [...unshown].filter((run) => connections.includes(run.connection) && isDue(run, nowMs));
   const { live = [], ended = [] } = Object.groupBy(due, (run) => (run.endedAtMs === undefined ? 'live' : 'ended'));
@@ -94,7 +96,10 @@ function nextCostOf(status: WorkflowStatus, cost: RunCost | undefined): StatusCo
   return mayShowCost(status) && !isSameJson(next, status.cost) ? next : undefined;
 }
 
-/** Tasks that did not stop go on costing after the end. The longer ago it was, the more rarely that is written. */
+/**
+ * Tasks that did not stop continue to cost after the run's end. The longer ago the end was, the more rarely that is
+ * written.
+ */
 function isDue({ endedAtMs, shownAtMs, startedAt }: CostedRun, nowMs: number): boolean {
   if (endedAtMs !== undefined) return nowMs - endedAtMs >= Math.max(notedWithinMs, 1.5 * (shownAtMs - endedAtMs));
   const ageMs = nowMs - Date.parse(startedAt) || 0;

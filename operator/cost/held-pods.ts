@@ -1,8 +1,10 @@
+// Tracks for which steps of runs each pool holds pods that `startAhead` has started early. Cost accounting charges the
+// idle time of such a pod to that run.
 import type { Hold } from '#core/cost/pod-account.ts';
 
 type HeldFor = Omit<Hold, 'sinceMs'>;
 
-/** The steps of runs for which pools hold pods ahead. The idle time of such a pod is charged to that run. */
+/** The pool controller sets the holds, and cost accounting subscribes to changes. */
 export class HeldPods {
   readonly #nowMs: () => number;
   readonly #holds = new Map<string, readonly Hold[]>();
@@ -12,7 +14,7 @@ export class HeldPods {
     this.#nowMs = nowMs;
   }
 
-  /** `wanted` has one entry for each pod that the pool holds ahead now. */
+  /** Replaces the holds of a pool. `wanted` has one entry for each pod that the pool now holds for a step. */
   note(poolKey: string, wanted: readonly HeldFor[]): void {
     const before = this.of(poolKey);
     if (wanted.length === before.length && wanted.every((each, at) => isSameStep(each, before[at]))) return;

@@ -1,15 +1,17 @@
+// Creates the in-memory trackers of pods and runs that cost accounting needs, and closes them when the operator's term
+// as leader ends.
 import { HeldPods } from './held-pods.ts';
 import { PodTimes, type PodTimesDeps } from './pod-times.ts';
 import { RunCosts, type RunCostsDeps } from './run-costs.ts';
 
-/** What one term as leader knows for counting costs. */
+/** The state of cost accounting during one term as leader. */
 export interface CostParts {
   readonly heldPods: HeldPods;
   readonly podTimes: PodTimes;
   readonly runCosts: RunCosts;
 }
 
-/** Follows pods and runs until the term is over. */
+/** Tracks pods and runs until `term` aborts. */
 export function openCosts(
   deps: Omit<PodTimesDeps, 'heldPods'> & Omit<RunCostsDeps, 'hasPods'>,
   term: AbortSignal,

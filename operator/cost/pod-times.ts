@@ -1,3 +1,5 @@
+// Tracks when each worker pod was scheduled on a node and when it ended, from the operator's watch of pods. Cost
+// accounting charges the slots and GPUs of a pod for that period.
 import { costLimits } from '#core/cost/cost-limits.ts';
 import type { PodSize } from '#core/cost/pod-account.ts';
 import { poolLabel } from '#core/resources/worker-labels.ts';
@@ -10,17 +12,20 @@ import { heldSinceMs, holdsNode } from '../observed/pod-facts.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import type { HeldPods } from './held-pods.ts';
 
-/** A pod of a pool that has or had a node. Its size is that of its pool when the operator first saw it there. */
+/**
+ * A pod of a pool that is or was scheduled on a node. Its size is that of its pool when the operator first saw it
+ * there.
+ */
 export interface TimedPod extends PodSize {
   readonly name: string;
   readonly uid: string;
   readonly connection: string;
-  /** When it got its node. */
+  /** When it was scheduled on its node. */
   readonly startedAtMs: number;
-  /** False if it had its node when this operator first saw it. */
+  /** False if it was already on its node when this operator first saw it. */
   readonly isStartSeen: boolean;
   endedAtMs: number | undefined;
-  /** As its account last said. If Redis loses the account, the new one begins here. */
+  /** The last known value of its account. If Redis loses the account, the new one starts here. */
   bookedUntilMs: number;
   hasWorked: boolean;
   /** When its account last became out of date. */
@@ -30,7 +35,7 @@ export interface TimedPod extends PodSize {
 export interface NamespacePods {
   /** By name. */
   readonly all: Map<string, TimedPod>;
-  /** Those that have started or ended, or whose pool has other holds, since their account was written. */
+  /** The pods that have started or ended, or whose pool's holds have changed, since their account was written. */
   readonly changed: Set<TimedPod>;
 }
 
@@ -41,12 +46,12 @@ export interface PodTimesDeps {
   readonly nowMs: () => number;
 }
 
-/** When the pods of pools got and left their nodes. A pod stays here until its end is booked. */
+/** A pod is tracked until its end has been charged. */
 export class PodTimes {
   readonly #deps: PodTimesDeps;
   readonly #namespaces = new Map<string, NamespacePods>();
   readonly #byUid = new Map<string, TimedPod>();
-  /** With their namespaces, in the order of their ends. */
+  /** The ended pods with their namespaces, in the order in which they ended. */
   readonly #ended = new Map<TimedPod, string>();
   readonly #stops: readonly (() => void)[];
 
@@ -118,7 +123,7 @@ export class PodTimes {
     [pod.endedAtMs, pod.changedAtMs] = [nowMs, nowMs];
     this.#namespaces.get(namespace)?.changed.add(pod);
     this.#ended.set(pod, namespace);
-    // The end of a pod whose connection has gone is never booked.
+    // Forgets old pods, because the end of a pod whose connection was deleted is never charged.
     for (const [old, home] of this.#ended) {
       if (nowMs - (old.endedAtMs ?? 0) < costLimits.closedKeptMs) break;
       this.forget(home, old);
@@ -143,7 +148,7 @@ export class PodTimes {
   }
 }
 
-/** A worker of version 0.1.0 does not say what it has done. */
+/** A worker of version 0.1.0 does not report what it has done. */
 function mayHaveWorked({ done }: WorkerLease): boolean {
   return done === undefined || done.ended + done.running > 0;
 }

@@ -1,3 +1,5 @@
+// The operator's in-memory view of what each run has cost, by run id. It adds the cost to status writes that happen
+// anyway, and tracks the Workflows whose `status.cost` is outdated, for `cost-writer.ts` to update.
 import type { Plan } from '#core/canvas/plan.ts';
 import { isWorthShowing, mayShowCost, numbersIn, runCostIn, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
 import { shapeOf } from '#core/history/run-shape.ts';
@@ -13,24 +15,24 @@ import { BriefCrowds, isBriefFlood, type Crowd } from './brief-crowds.ts';
 /** A run that has begun. */
 export interface CostedRun {
   readonly run: string;
-  /** The key of its Workflow object. Undefined if it has none. */
+  /** The key of its Workflow object. Undefined for a CanvasRun. */
   key: string | undefined;
   connection: string;
   startedAt: string;
-  /** When the operator saw that it had ended or gone. Undefined while it is live. */
+  /** When the operator saw that it had ended or was deleted. Undefined while it is live. */
   endedAtMs: number | undefined;
-  /** When its cost alone was last written, or when the operator first saw it. */
+  /** When its cost was last written separately, or else when the operator first saw it. */
   shownAtMs: number;
-  /** Undefined until it is worth showing. */
+  /** Undefined until the cost is large enough to be shown. */
   cost: RunCost | undefined;
-  /** Set when it ends. */
+  /** The burst of similar runs to which it belongs. Set when it ends. */
   crowd?: Crowd;
 }
 
-/** What the engine knows of a run. */
+/** What the engine knows about a run. */
 export interface DrivenFacts {
   readonly plan: Plan;
-  /** How many tasks have named their worker. A task does so when it fails, or has run for a second. */
+  /** How many tasks have reported their worker. A task does so when it fails, or has run for a second. */
   readonly heardTasks: number;
 }
 
@@ -38,22 +40,25 @@ export interface RunCostsDeps {
   readonly reflectors: Pick<Reflectors, 'workflows'>;
   readonly objectless: Pick<ObjectlessRuns, 'subscribe' | 'sentAtMs'>;
   readonly nowMs: () => number;
-  /** Whether pools have pods whose time is not wholly booked. */
+  /** Whether pools have pods whose time has not been fully charged. */
   readonly hasPods: (namespace: string) => boolean;
 }
 
-/** A run with more steps joins no crowd: beside its tasks, one write is little. */
+/** A run with more steps joins no burst, because one status write is negligible compared with its tasks. */
 const mostStepsInCrowd = 100;
 
-/** At least so many runs that have gone are remembered. Their last notes come a second after their end. */
+/**
+ * The minimum number of deleted runs that are remembered, because their last attempt events arrive a second after their
+ * end.
+ */
 const goneKept = 5_000;
 
-/** The runs that the operator knows, by the 48 bits in the ids of their tasks, with what they have cost. */
+/** The runs that the operator knows, by the 48-bit run id in their task ids, with their costs. */
 export class RunCosts {
   readonly #deps: RunCostsDeps;
   /** By namespace and `run48`. */
   readonly #runs = new Map<string, CostedRun>();
-  /** By namespace: the runs whose object may show an outdated cost. */
+  /** By namespace: the runs whose Workflow may show an outdated cost. */
   readonly #unshown = new Map<string, Set<CostedRun>>();
   readonly #crowds = new BriefCrowds();
   /** The namespaces in which any run was charged. */
@@ -74,7 +79,7 @@ export class RunCosts {
     return this.#runs.get(`${namespace}/${run}`);
   }
 
-  /** When a run began, and whether it goes on. Undefined if it is not known. */
+  /** Returns when a run began, and whether it is still live. Undefined if the run is unknown. */
   lifeOf(namespace: string, run: string): { readonly startMs: number; readonly isLive: boolean } | undefined {
     const known = this.get(namespace, run);
     if (known !== undefined) return { startMs: Date.parse(known.startedAt), isLive: known.endedAtMs === undefined };
@@ -82,7 +87,10 @@ export class RunCosts {
     return startMs === undefined ? undefined : { startMs, isLive: true };
   }
 
-  /** For `next`, a status that is written anyway. If it ends the run and is not settled, `CostWriter` settles it. */
+  /**
+   * Returns the cost for `next`, a status that is being written anyway. If that status ends the run and the cost is not
+   * settled, `CostWriter` settles it later.
+   */
   shownOf({ metadata, status = {} }: Workflow, next: WorkflowStatus, facts?: DrivenFacts): StatusCost | undefined {
     const { namespace } = metadata;
     const known = status.run === undefined ? undefined : this.get(namespace, status.run);
@@ -100,7 +108,7 @@ export class RunCosts {
     return shown && runCostIn(shown);
   }
 
-  /** Takes the sums that Redis has confirmed. */
+  /** Records the totals that Redis has confirmed. */
   note(namespace: string, costs: ReadonlyMap<string, RunCost>): void {
     if (costs.size > 0) this.#charged.add(namespace);
     for (const [run, cost] of costs) {
@@ -112,7 +120,7 @@ export class RunCosts {
     }
   }
 
-  /** Whoever brings a status up to date deletes its run from the set. */
+  /** The caller removes a run from the set when it updates the run's status. */
   unshownIn(namespace: string): Set<CostedRun> | undefined {
     if (this.#unshown.get(namespace)?.size === 0) this.#unshown.delete(namespace);
     return this.#unshown.get(namespace);
@@ -132,7 +140,10 @@ export class RunCosts {
     if (known.cost !== undefined) known.crowd.costlyAtMs = this.#deps.nowMs();
   }
 
-  /** Whether the last notes of an ended run are worth waiting for. If numbers come unexpectedly, they are written. */
+  /**
+   * Whether the last attempt events of an ended run are worth waiting for. If a cost arrives unexpectedly, it is still
+   * written.
+   */
   #mayGetNumbers(namespace: string, { crowd }: CostedRun, end: WorkflowStatus, facts?: DrivenFacts): boolean {
     if (!this.#isCounted(namespace) || !mayShowCost(end)) return false;
     const hasLongTask = (facts?.heardTasks ?? 0) > (end.failed ?? 0);
@@ -178,7 +189,10 @@ export class RunCosts {
       this.markUnshown(namespace, known);
   }
 
-  /** A run that has got its Workflow is gone from the runs without an object, and goes on. */
+  /**
+   * Handles the removal of a run from its store. A promoted run disappears from the CanvasRuns, but continues as a
+   * Workflow.
+   */
   #lose({ metadata: { namespace }, status }: Workflow, isObject: boolean): void {
     const id = `${namespace}/${status?.run ?? ''}`;
     const known = this.#runs.get(id);

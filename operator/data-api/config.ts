@@ -1,3 +1,4 @@
+// Reads the configuration of the data API server from environment variables, which the Helm chart sets.
 import {
   type Environment,
   parseList,
@@ -8,7 +9,7 @@ import {
 } from '#io/process/environment.ts';
 import { type Config, parseGroups, parseHistoryUrl } from '../config.ts';
 
-/** The settings of the data API from its environment. */
+/** The settings of the data API, some of which it shares with the operator. */
 export interface DataApiConfig extends Pick<
   Config,
   | 'historyUrl'
@@ -22,15 +23,15 @@ export interface DataApiConfig extends Pick<
   | 'healthPort'
   | 'logLevel'
 > {
-  /** The port for the API server. */
+  /** The port to which the Kubernetes API server connects. */
   readonly port: number;
-  /** The address at which it listens. Undefined for all. */
+  /** The address on which it listens. Undefined for all addresses. */
   readonly host: string | undefined;
   /** The name of its Service, and of the Secret with its certificate. */
   readonly serviceName: string;
-  /** The ClusterRole with which the registration at the API server goes. */
+  /** The ClusterRole that owns the APIService, so that both are deleted together. */
   readonly ownerName: string;
-  /** How often certificates are looked at. */
+  /** Interval at which certificates are checked. */
   readonly lookEveryMs: number;
   readonly certificateLifeMs: number;
 }

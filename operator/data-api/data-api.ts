@@ -1,3 +1,6 @@
+// Assembles and starts the data API: an aggregated Kubernetes API server for the group `data.arpeggio.dev`. It serves
+// data from Redis and the brokers, such as waiting tasks, dead letters and past runs, as resources for kubectl, under
+// the caller's own RBAC rights.
 import type { Log } from '#core/base/log.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import { KubeClient } from '#io/kube/client.ts';
@@ -43,7 +46,7 @@ export interface RunningDataApi {
   stop(): Promise<void>;
 }
 
-/** Starts the server of the group `data.arpeggio.dev`. Resolves when the API server has been told of it. */
+/** Resolves when the server is listening and is registered with the API server. */
 export async function startDataApi({ kubeConfig, config, log }: DataApiOptions): Promise<RunningDataApi> {
   const client = new KubeClient(kubeConfig);
   const { allowedHosts, sharedConnections, watchNamespaces } = config;
@@ -61,7 +64,7 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
   const upkeep = new Upkeep({ client, config, log, signal: stopping.signal });
   const known = await upkeep.begin();
   const server = await openApiServer({ ...known, ...{ port: config.port, host: config.host }, log, answer });
-  // Its Service leads only to pods that are ready.
+  // Ready before it registers, because its Service routes only to ready pods.
   isReady = true;
   const { running } = await upkeep.keep(server, known);
   return {

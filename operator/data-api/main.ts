@@ -1,3 +1,5 @@
+// The entry point of the data API server, which serves the contents of queues and runs to kubectl as an aggregated
+// Kubernetes API. Reads the configuration, starts the server, and stops it on a signal.
 import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
 import { configOrExit, logFailures, stopOnSignal } from '#io/process/setup.ts';

@@ -1,10 +1,13 @@
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
 
-/** The last answer of a broker that has `readQueueFacts`. Queues are named as on the wire. */
+/**
+ * The latest queue statistics from a broker that implements `readQueueFacts` (RabbitMQ), or why they are unavailable.
+ * Queues are keyed by their names on the wire.
+ */
 export type BrokerFacts =
   | {
       readonly queues: ReadonlyMap<string, QueueFacts>;
-      /** How many messages of each queue are with workers that Redis has no record of. */
+      /** For each queue, how many messages are held by workers that Redis has no record of. */
       readonly elsewhere: ReadonlyMap<string, number>;
     }
   | { readonly unavailable: string };

@@ -1,3 +1,5 @@
+// Reads the depths of a connection's queues: the messages in the broker, plus the tasks that backpressure holds in the
+// operator. Autoscaling and the status of TaskQueues are based on these readings.
 import type { DepthsWanted } from '#io/brokers/broker-depths.ts';
 import { readHeld } from '#io/runs/redis/read-held.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
@@ -6,8 +8,8 @@ import type { DepthReading } from './depth-reading.ts';
 /** What a reading has to cover. */
 export interface DepthQuestion extends DepthsWanted {
   /**
-   * The number of tasks that the engine holds back, by queue. Undefined while it has not taken over all runs. Until then
-   * the ledger in Redis is read, in which the previous operator recorded them.
+   * The number of tasks that the engine holds back, by queue. Undefined until the engine has loaded all runs. Until
+   * then the backlog counts that the previous operator stored in Redis are read instead.
    */
   readonly held: ReadonlyMap<string, number> | undefined;
 }

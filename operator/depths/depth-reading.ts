@@ -1,27 +1,32 @@
+// A snapshot of one connection's queues and workers (waiting, held, in-flight and dead messages, and worker leases),
+// and functions that diff two snapshots, so that only the affected TaskQueues and WorkerPools are reconciled.
 import { isNextSoon } from '#core/scaling/starting-soon.ts';
 import type { AskedTask, LinesDepth, StoredRules, TakenMessages, WorkerLease } from '#io/brokers/broker-depths.ts';
 import type { ScheduleReading } from '#io/brokers/schedule.ts';
 
-/** The last observation of one connection's queues, by their wire names. */
+/** The latest observation of one connection's queues, keyed by their names on the wire. */
 export interface DepthReading {
-  /** The parked messages too. */
+  /** The number of waiting messages, including those parked in per-key queues. */
   readonly waiting: ReadonlyMap<string, number>;
-  /** The queues whose messages wait by key. */
+  /** The depths of keyed queues, whose messages wait in per-key queues. */
   readonly lines?: ReadonlyMap<string, LinesDepth>;
-  /** The same, and also those for which there is no TaskQueue. */
+  /** The names of all keyed queues, including those that have no TaskQueue. */
   readonly linedQueues?: ReadonlySet<string>;
-  /** The queues whose messages the operator keeps failing to sort or to return. */
+  /** The keyed queues whose messages the operator keeps failing to sort into per-key queues, or to move back. */
   readonly untended?: ReadonlySet<string>;
   readonly held: ReadonlyMap<string, number>;
-  /** Tasks of workflows whose time has not come, by queue. Absent when unknown. */
+  /** Tasks of Workflows that are not due yet, by queue. Absent when unknown. */
   readonly scheduled?: ReadonlyMap<string, number>;
   /** The messages that wait for their eta in the broker's schedule. */
   readonly schedule?: ScheduleReading;
-  /** How many messages the workers of WorkerPools have taken so far, by queue. */
+  /** How many messages the workers of WorkerPools have claimed in total, by queue. */
   readonly takenEver?: ReadonlyMap<string, number>;
-  /** Queues from which workers outside of WorkerPools take, as far as it was seen. */
+  /** Queues that workers outside of WorkerPools have been seen to consume from. */
   readonly servedElsewhere?: ReadonlySet<string>;
-  /** How many programs listen to each queue. Not every broker says so. A busy worker of Arpeggio's own does not listen. */
+  /**
+   * The number of consumers of each queue. Not every broker reports it. A busy Arpeggio worker does not count as a
+   * consumer.
+   */
   readonly listeners?: ReadonlyMap<string, number>;
   /** The number of dead letters, by queue. */
   readonly dead?: ReadonlyMap<string, number>;
@@ -29,16 +34,16 @@ export interface DepthReading {
   readonly lists?: ReadonlyMap<string, readonly string[]>;
   /** Queues with messages in Redis lists that the queue's Celery workers do not read. */
   readonly unread?: ReadonlySet<string>;
-  /** Queues that refuse messages at present, because they are full. */
+  /** Queues that currently refuse messages because they are full. */
   readonly full?: ReadonlySet<string>;
   /** The messages that workers have claimed. Absent when unknown. */
   readonly taken?: readonly TakenMessages[];
   readonly leases: readonly WorkerLease[];
-  /** The pods that were resting when `taken` was read, each with the milliseconds left until it takes tasks again. */
+  /** The pods that were cordoned when `taken` was read, each with the milliseconds until it takes tasks again. */
   readonly resting?: ReadonlyMap<string, number>;
-  /** Tasks that workers took recently and do not know. */
+  /** Tasks that workers claimed recently but have not registered. */
   readonly unknown?: readonly AskedTask[];
-  /** The rules that workers keep, by queue. */
+  /** The traffic rules that workers obey, by queue. */
   readonly rules?: ReadonlyMap<string, StoredRules>;
 }
 
@@ -61,7 +66,7 @@ export function changedQueues(before: DepthReading | undefined, after: DepthRead
 function isAlike(queue: string, before: DepthReading, after: DepthReading): boolean {
   const [one, other] = [before, after].map(({ waiting, held, scheduled, schedule, dead, full, rules, lines }) => {
     const rule = rules?.get(queue);
-    // Pods for the next task have to start in time, although nothing else happens on the queue.
+    // Pods for the next task must start in time, even if nothing else changes on the queue.
     const isSoon = isNextSoon(rule?.nextInMs ?? 0);
     const counts = [waiting, held, scheduled, schedule?.counts, dead].map((each) => each?.get(queue));
     return [...counts, full?.has(queue) ?? false, rule?.text, isSoon, JSON.stringify(lines?.get(queue))];
@@ -89,7 +94,7 @@ function holderOf({ podUid, incarnation, queue }: TakenMessages): string {
   return `${podUid}.${String(incarnation)}:${queue}`;
 }
 
-/** The pods whose workers report something else than before, and those that began or ceased to rest. */
+/** The pods whose workers report something new, and those that were cordoned or uncordoned. */
 export function changedPods(before: DepthReading | undefined, after: DepthReading): ReadonlySet<string> {
   const past = new Map(before?.leases.map((lease) => [lease.podUid, lease]));
   const changed = after.leases.filter(({ podUid, busy, slots, room, done, isLoading }) => {

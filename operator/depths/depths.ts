@@ -1,3 +1,5 @@
+// The in-memory cache of queue depths. The job in `operator/maintenance/read-depths.ts` stores a reading for each
+// connection, and controllers read it and subscribe to changes.
 import { ConnectionBoard } from '../connections/connection-board.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 import { changedPods, changedQueues, type DepthReading } from './depth-reading.ts';
@@ -10,9 +12,12 @@ export interface DepthChange {
   readonly podUids: ReadonlySet<string>;
 }
 
-/** The latest reading of each connection's queues. Listeners hear of every reading, and of what it has changed. */
+/**
+ * The latest reading of each connection's queues. Listeners are notified of every reading, with the queues and pods
+ * that changed.
+ */
 export class Depths {
-  /** For `untended` of the next reading. */
+  /** The keyed queues whose maintenance keeps failing. They are copied to `untended` of the next reading. */
   readonly untended = new ConnectionBoard<ReadonlySet<string>>();
   readonly #readings = new Map<string, DepthReading>();
   readonly #listeners = new Set<(change: DepthChange) => void>();

@@ -1,10 +1,12 @@
+// Derives facts about keyed queues (TaskQueues with `perKey` or `unique`) from a reading of queue depths, such as how
+// many of their messages a worker could start now. Autoscaling and backpressure use these instead of the raw depth.
 import type { KeyRules } from '#core/traffic/key-rules.ts';
 import { parseRules } from '#core/traffic/traffic-rules.ts';
 import type { LinesFacts } from '#core/workflow/decide/share-window.ts';
 import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import type { DepthReading } from './depth-reading.ts';
 
-/** Many parts ask about each reading. */
+/** Caches the parsed rules, because many callers query each reading. */
 const parsed = new WeakMap<ReadonlyMap<string, StoredRules>, ReadonlyMap<string, KeyRules>>();
 
 /** The queues whose stored rules have `perKey` or `unique`. */
@@ -22,13 +24,16 @@ export function keyedQueues({ rules }: Pick<DepthReading, 'rules'>): ReadonlyMap
   return found;
 }
 
-/** The waiting messages of a queue without those that wait for their key, their debounce or their survivor. */
+/**
+ * The number of waiting messages in a queue, excluding those that wait for a permit of their key, for a debounce, or
+ * for their primary call.
+ */
 export function waitingForWorkers(reading: Pick<DepthReading, 'waiting' | 'lines' | 'rules'>, queue: string): number {
   const [waiting = 0, lines] = [reading.waiting.get(queue), reading.lines?.get(queue)];
   return lines === undefined || !keyedQueues(reading).has(queue) ? waiting : waiting - lines.parked + lines.startable;
 }
 
-/** What the window has to know of the queues that are sorted by key. */
+/** Collects what backpressure needs to know about each keyed queue. */
 export function linesFactsOf(
   reading: Pick<DepthReading, 'waiting' | 'lines' | 'rules'>,
 ): ReadonlyMap<string, LinesFacts> {
@@ -40,7 +45,7 @@ export function linesFactsOf(
   return facts;
 }
 
-/** Whether messages have just come that start no pod until they are sorted. */
+/** Whether messages have just arrived that cannot trigger a scale-up until they are sorted into per-key queues. */
 export function hasNewUnsorted(before: DepthReading | undefined, after: DepthReading): boolean {
   const isUnsorted = ({ waiting, lines }: DepthReading, queue: string): boolean =>
     (waiting.get(queue) ?? 0) > (lines?.get(queue)?.parked ?? 0);

@@ -1,3 +1,5 @@
+// Computes how many tasks the live workers of each queue can run concurrently. The engine sizes a queue's backpressure
+// limit from this number.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
@@ -5,19 +7,19 @@ import type { Reflectors } from '../observed/reflectors.ts';
 import { resolvePoolQueues } from '../observed/pool-queues.ts';
 import type { DepthReading } from './depth-reading.ts';
 
-/** How long a result is reused. It is needed for every message, but pods and readings change more slowly. */
+/** How long a computed capacity is cached. It is needed for every message, but pods and readings change more slowly. */
 const rememberedForMs = 200;
 
 export interface LiveCapacityOptions {
   readonly reflectors: Pick<Reflectors, 'workerPools' | 'taskQueues' | 'deployments' | 'pods'>;
   readonly readingOf: (ref: ConnectionRef) => DepthReading | undefined;
-  /** Milliseconds of any clock that only goes forward. */
+  /** A monotonic clock, in milliseconds. */
   readonly nowMs: () => number;
 }
 
 /**
- * The capacity of live workers, by queue. Arpeggio's own workers report theirs. For Celery's workers, and for a worker
- * that has just become ready, the pool's `concurrency` counts.
+ * The capacity of live workers, by queue. Arpeggio's own workers report their slots. For Celery workers, and for a
+ * worker that has just become ready, the pool's `concurrency` is used.
  */
 export class LiveCapacity {
   readonly #options: LiveCapacityOptions;

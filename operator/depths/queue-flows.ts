@@ -1,30 +1,39 @@
+// Estimates each queue's arrival rate, departure rate and oldest wait from successive readings of its depth, for the
+// status of TaskQueues. The estimates are withheld while external workers consume from the queue, because their tasks
+// are not counted.
 import { defined } from '#core/base/defined.ts';
 import { noteFlow, ratesOf, takenRateOf, waitsSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 import type { Depths } from './depths.ts';
 import type { DepthReading } from './depth-reading.ts';
 
-/** A worker outside of WorkerPools takes tasks that nobody counts. It may have none at the time of a reading. */
+/**
+ * How long the counts of a queue are distrusted after an external worker was seen. Such a worker takes tasks that
+ * nobody counts, and may hold none at the time of a reading.
+ */
 const DOUBT_MS = 60_000;
-/** A worker may listen to a queue a moment before it reports that it is online. */
+/**
+ * How many consecutive readings must show more consumers than pool workers before an external worker is assumed. A
+ * pool's worker may subscribe a moment before it reports that it is online.
+ */
 const MOST_SURPLUS_READINGS = 8;
 
 export interface QueueFlowsOptions {
   readonly depths: Pick<Depths, 'subscribe'>;
   /** How many workers of WorkerPools are online, by queue. */
   readonly workersOf: (ref: ConnectionRef, reading: DepthReading) => ReadonlyMap<string, number>;
-  /** Milliseconds of any clock that only goes forward. */
+  /** A monotonic clock, in milliseconds. */
   readonly nowMs: () => number;
 }
 
-/** What is shown of a queue. Fields are absent while they are not known. */
+/** The statistics that are reported for a queue. Unknown fields are absent. */
 export interface ShownFlow {
   readonly workers?: number;
-  /** Tasks a second. */
+  /** Tasks per second. */
   readonly rates?: { readonly in: number; readonly out: number };
-  /** The part of `rates.out` that workers took. Absent if that is all. */
+  /** The part of `rates.out` that workers took. Absent if they took all of it. */
   readonly takenRate?: number;
-  /** For how long the oldest waiting task has waited, at least. */
+  /** A lower bound on how long the oldest waiting task has waited. */
   readonly oldestWaitMs?: number;
 }
 
@@ -37,7 +46,7 @@ interface Watched {
 
 type Listener = (change: { readonly ref: ConnectionRef; readonly queues: ReadonlySet<string> }) => void;
 
-/** Follows how tasks come to queues and leave them, as far as every worker counts what it takes. */
+/** Tracks the rates at which tasks enter and leave each queue. */
 export class QueueFlows {
   readonly #options: QueueFlowsOptions;
   readonly #connections = new Map<string, ReadonlyMap<string, Watched>>();
@@ -67,7 +76,7 @@ export class QueueFlows {
     };
   }
 
-  /** Calls the listener when other workers serve some queues than before. */
+  /** Calls the listener when the number of workers of some queues changes. */
   subscribe(listener: Listener): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

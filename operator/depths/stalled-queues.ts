@@ -1,13 +1,15 @@
+// Detects stalled queues: messages are waiting, but no worker has taken one for ten seconds. It is fed with every
+// reading of queue depths.
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 import type { DepthReading } from './depth-reading.ts';
 import { waitingForWorkers } from './keyed-queues.ts';
 
-/** A busy Celery worker may take no message for this long, between two tasks. */
+/** A busy Celery worker may go this long between two tasks without taking a message. */
 const stalledAfterMs = 10_000;
 
 export interface StalledQueue {
   readonly ref: ConnectionRef;
-  /** Its wire name. */
+  /** The queue's name on the wire. */
   readonly queueName: string;
 }
 
@@ -21,18 +23,17 @@ interface Wait extends StalledQueue {
 }
 
 /**
- * Finds queues with waiting messages from which no worker has taken any for ten seconds. No Arpeggio worker has claimed
- * one, and their number did not change in that time; afterwards it may grow. Messages that wait for their key stall no
- * queue.
+ * A queue is stalled if no Arpeggio worker has claimed one of its messages, and their number has not changed, for
+ * `stalledAfterMs`. Once it is stalled, the number may grow. Messages that wait for their key do not stall a queue.
  */
 export class StalledQueues {
   readonly #nowMs: () => number;
   readonly #waits = new Map<string, Map<string, Wait>>();
-  /** The answers of `in` since the last change. Each pass over a Workflow asks. */
+  /** Caches the results of `in` until the next change, because every reconciliation of a Workflow calls it. */
   readonly #stalledIn = new Map<string, readonly StalledQueue[]>();
   readonly #listeners = new Set<(queue: StalledQueue) => void>();
 
-  /** `nowMs`: milliseconds of any clock that only goes forward. */
+  /** `nowMs` is a monotonic clock, in milliseconds. */
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
   }
@@ -105,8 +106,8 @@ export class StalledQueues {
 }
 
 /**
- * Whether the wait continues. While the number of messages grows, it cannot be told whether some are taken as well, so
- * only a queue that is already stalled may grow.
+ * Whether the same wait continues. While the number of messages grows, there is no way to know whether some are also
+ * being taken, so only a queue that is already stalled may grow.
  */
 function doesGoOn({ waiting, isStalled }: Wait, count: number): boolean {
   return waiting === count || (isStalled && waiting < count);

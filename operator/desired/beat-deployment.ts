@@ -1,16 +1,17 @@
+// Builds the desired Deployment for the Celery beat of a WorkerPool, derived from that of its workers.
 import { defined } from '#core/base/defined.ts';
 import { beatNameOf, labelsOfBeat, selectorOfBeat } from '#core/resources/worker-labels.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
 import { buildDeployment, type DeploymentInputs, type DesiredDeployment } from './deployment.ts';
 import { beatCommand } from './runtimes/celery.ts';
 
-/** Beat mostly sleeps, so it does not reserve what a worker needs. */
+/** The default requests. Beat mostly sleeps, so it does not reserve what a worker needs. */
 const usualRequests = { cpu: '10m', memory: '64Mi' };
-/** Beat ends within a second, unless it waits for a server. A kill loses nothing. */
+/** Beat stops within a second, unless it waits for a server. Killing it loses nothing. */
 const graceSeconds = 10;
 
 /**
- * The Deployment of a pool's beat: one pod like the workers, without their devices. It lacks their label, so nothing
+ * The Deployment has one pod like those of the workers, but without their devices. It lacks their label, so nothing
  * counts it as a worker.
  */
 export function buildBeatDeployment(pool: WorkerPool, inputs: DeploymentInputs): DesiredDeployment {
@@ -41,10 +42,13 @@ export function buildBeatDeployment(pool: WorkerPool, inputs: DeploymentInputs):
   };
 }
 
-/** Whatever leads to nodes with devices is left out: beat would keep such a node from going. */
+/**
+ * The pool's spec, adapted for beat. It omits everything that leads to nodes with devices, because beat would keep such
+ * a node from being scaled down.
+ */
 function specOf(spec: WorkerPoolSpec): WorkerPoolSpec {
   const { accelerator, resourceClaims, nodeSelector, tolerations, affinity, runtimeClassName, ...others } = spec;
-  // The probe and the ports are those of a worker: the probe would end the beat again and again.
+  // The probe and the ports are meant for a worker. The probe would kill the beat repeatedly.
   const { topologySpreadConstraints: _spread, livenessProbe: _probe, ports: _ports, ...common } = others;
   const { scheduler: _scheduler, ...own } = spec.celery?.beat ?? {};
   const limits = spec.resources?.limits ?? {};

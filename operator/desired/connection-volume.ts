@@ -1,3 +1,5 @@
+// Builds the volumes through which worker pods get their connection: the keys of the connection Secret, and the
+// PersistentVolumeClaim for large values.
 import type { V1KeyToPath, V1Volume } from '@kubernetes/client-node';
 import type { Connection } from '#core/connection/connection.ts';
 import { sentinelKeys } from '#core/connection/sentinel-keys.ts';
@@ -13,9 +15,9 @@ export const connectionFolder = '/etc/arpeggio/connection';
 
 const valuesVolumeName = 'arpeggio-values';
 
-/** What the pods of a pool mount because of their connection, beside the keys that each has. */
+/** What the pods of a pool mount for their connection, in addition to the Secret keys that all pods mount. */
 export interface ConnectionMounts {
-  /** As `rareKeysOf` tells them. Default: none. */
+  /** The extra Secret keys, from `rareKeysOf`. Default: none. */
   readonly connectionKeys?: readonly string[] | undefined;
   /** The PersistentVolumeClaim for large values. Default: none. */
   readonly valuesClaim?: string | undefined;
@@ -27,7 +29,7 @@ export function mountsOf(connection: Connection): ConnectionMounts {
   return { connectionKeys: rareKeysOf(connection), valuesClaim };
 }
 
-/** The same as the pods of a Deployment have it. */
+/** The mounts that the pods of an existing Deployment have. */
 export function mountsIn(deployment: Deployment | undefined): ConnectionMounts {
   const volumes = deployment?.spec?.template?.spec?.volumes ?? [];
   const valuesClaim = volumes.find(({ name }) => name === valuesVolumeName)?.persistentVolumeClaim?.claimName;
@@ -43,7 +45,7 @@ export function buildValuesVolume(claimName: string): {
 }
 
 /**
- * The keys that workers need of this connection and that most connections lack. They are mounted only where they are
+ * The Secret keys that workers need for this connection and that most connections lack. They are mounted only where
  * needed, because a change of the volume replaces all pods.
  */
 export function rareKeysOf({ broker, results, values }: Connection): readonly string[] {
@@ -53,7 +55,7 @@ export function rareKeysOf({ broker, results, values }: Connection): readonly st
   ];
 }
 
-/** The same keys as the pods of a Deployment have them. */
+/** The extra keys that the pods of an existing Deployment mount. */
 export function rareKeysIn(deployment: Deployment | undefined): readonly string[] {
   const volumes = deployment?.spec?.template?.spec?.volumes ?? [];
   const { projected } = volumes.find(({ name }) => name === connectionVolumeName) ?? {};

@@ -1,3 +1,5 @@
+// Builds the desired Deployment of a WorkerPool, including its pod template. It is pure, and the WorkerPool controller
+// applies the result.
 import type {
   V1DeploymentSpec,
   V1OwnerReference,
@@ -25,19 +27,19 @@ export interface DeploymentInputs extends ConnectionMounts {
   readonly replicas: number;
   /** The image for pools that name none. */
   readonly defaultImage: string;
-  /** Pods name no user, because their namespace assigns one. */
+  /** Whether pods leave their user unset, because their namespace assigns one. */
   readonly namespaceChoosesUser?: boolean;
   /** The UID of the pool's namespace. Empty if the operator may not read it. Only Celery pools need it. */
   readonly namespaceUid?: string;
-  /** The wire names of the queues to serve. */
+  /** The broker names of the queues to serve. */
   readonly queueNames: readonly string[];
-  /** Those with `inFlightRecord: Synchronous`. Only Celery pools need it. */
+  /** The queues with `inFlightRecord: Synchronous`. Only Celery pools need it. */
   readonly synchronousQueues?: readonly string[];
   /** The name of the connection Secret. */
   readonly connection: string;
   /** The version of that Secret. Pods are replaced when it changes. Absent until the Secret was first read. */
   readonly connectionVersion?: string;
-  /** Kueue admits the pods, whether or not the pool asks for that. Default: no. */
+  /** Whether Kueue admits the pods, even if the pool does not ask for that. Default: false. */
   readonly isUnderKueue?: boolean;
 }
 
@@ -52,7 +54,7 @@ export interface DesiredDeployment {
   readonly spec: Desired<V1DeploymentSpec>;
 }
 
-/** The annotation on pods that names the version of the connection Secret they were made for. */
+/** The pod annotation with the version of the connection Secret that the pod was created for. */
 export const connectionVersionAnnotation = 'arpeggio.dev/connection-version';
 
 /** All fields that the operator sets in a pool's Deployment. Fields that are not listed belong to the cluster. */
@@ -81,7 +83,10 @@ function labelsOf({ metadata, spec }: WorkerPool): Record<string, string> {
   return { ...spec.podLabels, ...labelsOfPool(metadata.name) };
 }
 
-/** A new pod that waits for the device of an old pod, or for its quota in Kueue, would wait for ever. So old pods go first. */
+/**
+ * A new pod that waits for the device of an old pod, or for its quota in Kueue, would wait forever. In those cases old
+ * pods are removed first.
+ */
 function rollingUpdateOf(
   { spec }: WorkerPool,
   { isUnderKueue = false }: DeploymentInputs,
@@ -163,7 +168,8 @@ function buildSecurityContext(
   return {
     runAsNonRoot: true,
     ...(namespaceChoosesUser === true ? defined({ runAsUser: spec.runAsUser }) : user),
-    // Kubernetes would otherwise look at every file of a claim at each start, which takes minutes with many files.
+    // Kubernetes would otherwise change the ownership of every file of a claim at each start, which takes minutes with
+    // many files.
     ...(spec.volumes === undefined && valuesClaim === undefined ? {} : { fsGroupChangePolicy: 'OnRootMismatch' }),
     seccompProfile: { type: 'RuntimeDefault' },
   };

@@ -1,6 +1,6 @@
 /**
- * The fields that the operator sets in a Kubernetes object: the shape of the client library's class, as plain data.
- * Times are left out, because the operator sets none.
+ * The type of a Kubernetes object as the operator builds it for an apply: the shape of the client library's class `T`,
+ * as read-only plain data. Timestamps are excluded, because the operator sets none.
  */
 export type Desired<T> = T extends Date
   ? never

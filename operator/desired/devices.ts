@@ -1,8 +1,11 @@
+// Vendor conventions for GPU nodes: the labels that name the model and the taints that such nodes usually have.
+// `placement.ts` uses them to schedule pools with an `accelerator`.
+
 /**
  * The node labels that name the model of a device. NVIDIA's labeller writes `<resource>.product`, also for MIG devices.
  * Resources that it renamed because they are shared (`nvidia.com/gpu.shared`) keep the label of the original. AMD and
- * Intel have one label for all their resources. A node needs only one of the labels: the last ones are for users who
- * labelled their nodes by hand.
+ * Intel have one label for all their resources. A node needs only one of the labels: the last is for users who labelled
+ * their nodes by hand.
  */
 export function productLabelsOf(resource: string): readonly string[] {
   const [maker] = resource.split('/');
@@ -17,8 +20,8 @@ const makersLabels: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * The taints that nodes with such a device usually have. Nodes whose GPUs are divided, into MIG devices say, have the
- * taint of whole GPUs.
+ * The taints that nodes with such a device usually have. Nodes whose GPUs are partitioned, for example into MIG
+ * devices, have the taint of whole GPUs.
  */
 export function taintsOf(resource: string): readonly string[] {
   const [maker = ''] = resource.split('/');

@@ -1,10 +1,12 @@
+// Detects pod template fields that the API server silently removed because their feature gate is disabled, so that the
+// WorkerPool reports that instead of running incomplete pods.
 import type { PoolProblem } from '../conditions/pool-ready-facts.ts';
 import type { Deployment } from '../observed/observed-objects.ts';
 
 type WithPods = Pick<Deployment, 'spec'>;
 type PodSpec = NonNullable<NonNullable<NonNullable<Deployment['spec']>['template']>['spec']>;
 
-/** What a pool may ask for, and an API server removes from a pod template without a word while its feature is off. */
+/** The fields that a pool may request and that depend on a feature gate. */
 const gatedFields: readonly {
   readonly path: string;
   readonly gate: string;

@@ -1,3 +1,6 @@
+// Keeps an upgrade of the operator from restarting busy Celery pods. The launcher, the Python program that starts the
+// worker, is embedded in the pod's command, so a new one would trigger a rollout. This module keeps the old launcher
+// until the pool is idle.
 import { canonicalJson } from '#core/base/json-text.ts';
 import { compactLauncherProtocol, launcherProtocol } from '#core/celery/launcher-terms.ts';
 import type { Deployment } from '../observed/observed-objects.ts';
@@ -5,15 +8,17 @@ import type { DesiredDeployment } from './deployment.ts';
 import { digestOf } from './digest.ts';
 import type { Launcher } from './runtimes/launcher.ts';
 
-/** On Deployments of Celery pools: digests of the pods without their launcher, and of the launcher. */
+/**
+ * An annotation on the Deployments of Celery pools: digests of the pod template without its launcher, and of the
+ * launcher.
+ */
 export const podsAnnotation = 'arpeggio.dev/pods';
 
 /**
- * Keeps the launcher of existing Celery pods while they work. A new release of the operator often brings a new launcher,
- * and nothing else that would replace the pods. They get it when they are idle or too old for the rules of a queue, or
- * when the pool changes.
+ * Returns the desired Deployment with the existing launcher if the pool is working and nothing else has changed. Pods
+ * get the new launcher when they are idle or too old for the rules of a queue, or when the pool changes.
  *
- * A launcher that this operator does not understand is replaced at once.
+ * A launcher that this operator does not recognize is replaced immediately.
  */
 export function keepLauncher(
   desired: DesiredDeployment,
@@ -42,7 +47,7 @@ function probeOf(probe: { readonly exec?: { readonly command?: readonly string[]
 }
 
 /**
- * The launcher reaches from the word that names its protocol to Celery's first option. It stands in `command`, or in
+ * The launcher extends from the argument that names its protocol to Celery's first option. It is in `command`, or in
  * `args` if the image's entrypoint runs.
  */
 function splitAtLauncher(words: readonly string[] = []): Record<'before' | 'launcher' | 'after', readonly string[]> {
@@ -69,7 +74,7 @@ function withLauncher({ metadata, spec }: DesiredDeployment, { words, probe }: L
   return { metadata, spec: { ...spec, template } };
 }
 
-/** Released operators have written this text into Deployments, so the way to compute it must stay. */
+/** Released operators have written this text into Deployments, so the algorithm must not change. */
 function digestsOf(desired: DesiredDeployment, { words, probe }: Launcher): string {
   const others = canonicalJson(withLauncher(desired, { words: [''], probe }).spec.template);
   return `${digestOf(others)}.${digestOf(words.join(''))}`;

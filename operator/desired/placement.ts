@@ -1,3 +1,5 @@
+// Builds the parts of a worker pod that decide on which node it runs: resources, tolerations, affinity and topology
+// spread, including those that `spec.accelerator` implies.
 import type {
   V1Affinity,
   V1ResourceRequirements,
@@ -25,13 +27,14 @@ export function buildResources({
 
 const unreachable = 'node.kubernetes.io/unreachable';
 /**
- * The tasks of a silent worker go back to their queues after the same time. Then another pod must be there to run them.
+ * How long a pod tolerates an unreachable node. The tasks of an unresponsive worker are requeued after the same time,
+ * and another pod must then be there to run them.
  */
 const unreachableSeconds = 60;
 
 /**
- * The tolerations of the pool, plus two. With an accelerator, those for the taints that its nodes usually have. And one
- * minute for a vanished node, since Kubernetes would wait for five before it replaces the node's pods.
+ * The pool's tolerations, plus two kinds. With an accelerator, those for the taints that its nodes usually have. And
+ * one of a minute for an unreachable node, since Kubernetes would wait five minutes before it replaces the node's pods.
  */
 export function buildTolerations(spec: WorkerPoolSpec): readonly Desired<V1Toleration>[] {
   const all = withAccelerator(spec);
@@ -55,7 +58,7 @@ function withAccelerator({ accelerator, tolerations = [] }: WorkerPoolSpec): rea
   return [...own, ...missing.map((key) => ({ key, operator: 'Exists' }))];
 }
 
-/** The pool's own affinity, narrowed to nodes with one of the models that the pool names. */
+/** The pool's own affinity, narrowed to nodes with one of the device models that the pool names. */
 export function buildAffinity({ accelerator, affinity }: WorkerPoolSpec): Desired<V1Affinity> | undefined {
   if (accelerator?.products === undefined) return affinity;
   const { products: values, productLabel, resource } = accelerator;
@@ -73,7 +76,9 @@ export function buildAffinity({ accelerator, affinity }: WorkerPoolSpec): Desire
   };
 }
 
-/** Without a selector Kubernetes would count no pods, and spread nothing. */
+/**
+ * Adds the pool's label selector to each constraint. Without one, Kubernetes would count no pods and spread nothing.
+ */
 export function buildSpread({
   metadata,
   spec,

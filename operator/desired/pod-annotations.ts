@@ -1,3 +1,4 @@
+// Checks the `podAnnotations` and `podLabels` of a WorkerPool against the administrator's allowlists.
 import type { PoolProblem } from '../conditions/pool-ready-facts.ts';
 
 /** Annotations that only the operator may write, whatever the administrator allows. */
@@ -5,9 +6,9 @@ const reserved =
   /^(?:arpeggio\.dev\/.*|controller\.kubernetes\.io\/pod-deletion-cost|cluster-autoscaler\.kubernetes\.io\/safe-to-evict)$/;
 
 /**
- * The first annotation that a pool may not give its pods. Annotations control other software in the cluster, such as
- * the cloud account of a pod or the containers injected into it. So the administrator lists the allowed ones: a name,
- * or the beginning of one followed by `*`.
+ * Returns a problem for the first annotation that a pool may not set on its pods. Annotations control other software in
+ * the cluster, such as the cloud account of a pod or the containers injected into it. So the administrator lists the
+ * allowed ones, as names or as prefixes followed by `*`.
  */
 export function refusedAnnotation(
   annotations: Readonly<Record<string, string>> | undefined,
@@ -23,7 +24,7 @@ export function refusedAnnotation(
 
 const reservedLabel = /^(?:arpeggio\.dev\/.*|app\.kubernetes\.io\/(?:name|instance|managed-by)|pod-template-hash)$/;
 
-/** The same for labels. By them, pods get identities and pass network policies. */
+/** Like `refusedAnnotation`, for labels. Labels give pods identities and let them pass network policies. */
 export function refusedLabel(
   labels: Readonly<Record<string, string>> | undefined,
   allowed: readonly string[] = [],

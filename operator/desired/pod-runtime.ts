@@ -1,16 +1,18 @@
+// The parts of a worker pod that depend on its runtime, Celery or TypeScript. The files in `runtimes/` implement this
+// interface, and `deployment.ts` builds the pod from it.
 import type { V1Container, V1Volume } from '@kubernetes/client-node';
 import type { Desired } from './desired.ts';
 
-/** What the pods of a pool need for the program that runs in them. */
+/** What the pods of a pool need for their worker program. */
 export interface PodRuntime {
   /** The user and group of the worker, unless its namespace assigns them. */
   readonly user: { readonly runAsUser: number; readonly runAsGroup: number; readonly fsGroup: number };
   readonly graceSeconds: number;
-  /** For how long a new pod must run before a rollout stops an old one. Absent where a probe says that it works. */
+  /** How long a new pod must run before a rollout stops an old one. Absent if a probe shows that the pod works. */
   readonly minReadySeconds?: number;
   /** The container's fields that depend on the program. */
   readonly container: Desired<Omit<V1Container, 'name' | 'image'>>;
-  /** Folders that the worker can write to, beside those of the pool's spec. */
+  /** Folders that the worker can write to, in addition to those of the pool's spec. */
   readonly folders: readonly WritableFolder[];
 }
 
@@ -26,5 +28,5 @@ export const restrictedContainer = {
   capabilities: { drop: ['ALL'] },
 } as const;
 
-/** Time after `drainTimeout` in which the worker returns unfinished tasks to their queues. */
+/** The time after `drainTimeout` in which the worker requeues its unfinished tasks. */
 export const handBackSeconds = 15;

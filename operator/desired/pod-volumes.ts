@@ -1,3 +1,5 @@
+// Builds the volumes and mounts of a worker pod: `/tmp`, shared memory, the connection Secret, large values and the
+// volumes of the pool's spec.
 import type { V1Volume, V1VolumeMount } from '@kubernetes/client-node';
 import { defined } from '#core/base/defined.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool.ts';
@@ -27,7 +29,10 @@ export interface VolumeInputs extends ConnectionMounts {
   readonly folders: readonly WritableFolder[];
 }
 
-/** The volumes of a pod: the operator's, then those of the pool's spec. A volume of the spec replaces one at its path. */
+/**
+ * Returns the operator's volumes, then those of the pool's spec. A volume of the spec replaces one with the same mount
+ * path.
+ */
 export function buildVolumes(
   { volumes = [], sharedMemory }: WorkerPoolSpec,
   { connection, connectionKeys, valuesClaim, folders }: VolumeInputs,
@@ -55,7 +60,7 @@ export function buildVolumes(
   };
 }
 
-/** A folder in memory of a size that the pool chose, or of as much as the pod may use. */
+/** An in-memory `/dev/shm` of the given size, or as large as the pod's memory limit allows. */
 export function sharedMemoryOf(sizeLimit?: string): WritableFolder {
   const emptyDir = { medium: 'Memory', ...defined({ sizeLimit }) };
   return { mountPath: sharedMemoryPath, volume: { name: 'arpeggio-shm', emptyDir } };

@@ -1,3 +1,5 @@
+// Adds the readiness probe to the pods of TypeScript pools, without making an upgrade of the operator restart pods that
+// were created without it.
 import type { V1Probe } from '@kubernetes/client-node';
 import { canonicalJson } from '#core/base/json-text.ts';
 import { readinessHeader } from '#core/execution/readiness-header.ts';
@@ -7,12 +9,14 @@ import type { Desired } from './desired.ts';
 import { digestOf } from './digest.ts';
 import { healthRequest } from './runtimes/typescript.ts';
 
-/** On Deployments of TypeScript pools whose pods an older operator made without the probe: a digest of these pods. */
+/**
+ * An annotation on Deployments whose pods an older operator created without the probe: a digest of their pod template.
+ */
 const unprobedAnnotation = 'arpeggio.dev/unprobed-pods';
 
 /**
- * A pod is ready once its worker is online, so that a rollout never replaces working pods by broken ones. A startup
- * probe would switch the liveness probe off for a worker whose first task blocks it for ever.
+ * A pod is ready once its worker is online, so that a rollout never replaces working pods with broken ones. A startup
+ * probe would disable the liveness probe for a worker whose first task blocks it forever.
  */
 const readinessProbe: Desired<V1Probe> = {
   httpGet: { ...healthRequest, httpHeaders: [{ name: readinessHeader, value: 'true' }] },
@@ -23,8 +27,8 @@ const readinessProbe: Desired<V1Probe> = {
 };
 
 /**
- * Gives the pods of a TypeScript pool their readiness probe. An upgrade of the operator replaces no pod for it: pods
- * without the probe stay until the pool changes or is at zero.
+ * Returns the Deployment with the probe, unless its existing pods lack it. Those stay until the pool changes or scales
+ * to zero.
  */
 export function withReadinessProbe(desired: DesiredDeployment, existing: Deployment | undefined): DesiredDeployment {
   const { metadata, spec } = desired;

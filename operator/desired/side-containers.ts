@@ -1,3 +1,4 @@
+// Builds the init containers of a worker pod from the `sidecars` and `initContainers` of its WorkerPool.
 import type { V1Container } from '@kubernetes/client-node';
 import { defined } from '#core/base/defined.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool.ts';
@@ -8,8 +9,8 @@ import { restrictedContainer } from './pod-runtime.ts';
 type SideContainer = NonNullable<WorkerPoolSpec['sidecars']>[number];
 
 /**
- * A pod's init containers. Kubernetes keeps those that always restart running until the worker has ended, so a draining
- * worker still has its proxy. They come first, because the others may need them too.
+ * Sidecars are init containers that always restart. Kubernetes keeps them running until the worker has exited, so a
+ * draining worker still has its proxy. They come first, because the other init containers may need them too.
  */
 export function buildSideContainers({
   sidecars = [],

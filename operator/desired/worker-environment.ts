@@ -1,3 +1,4 @@
+// Builds the environment variables of a worker container, for both Celery and TypeScript pools.
 import type { V1EnvVar } from '@kubernetes/client-node';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Desired } from './desired.ts';
@@ -15,8 +16,8 @@ export interface EnvironmentInputs {
 const reservedPrefix = 'ARPEGGIO_';
 
 /**
- * The environment of a worker: the operator's variables, then those of the pool's spec. `more` are variables for one
- * runtime, which the pool's spec may replace.
+ * Returns the operator's variables, then those of the pool's spec. `runtimeVariables` are specific to one runtime, and
+ * the pool's spec may override them.
  */
 export function buildEnvironment(
   pool: WorkerPool,

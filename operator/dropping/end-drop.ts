@@ -1,3 +1,5 @@
+// Finishes a drop, in which a user removes waiting messages from a queue. It stores a REVOKED result for each dropped
+// task and reports it to the task's chord, so that no client or chord waits forever.
 import { randomUUID } from 'node:crypto';
 import { chunksOf } from '#core/base/chunks.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
@@ -23,15 +25,15 @@ import { endsPerCall, requestCopies } from '../runs/given-ids/store-ends.ts';
 
 export interface DropHome {
   readonly connection: OpenConnection;
-  /** Undefined if it is gone. */
+  /** Undefined if the TaskQueue has been deleted. */
   readonly taskQueue: TaskQueue | undefined;
   /** The names of the TaskQueues whose apps have a result store of their own. */
   readonly withOwnResults: ReadonlySet<string>;
 }
 
 /**
- * Ends dropped messages as REVOKED, and with them what waits for them. The broker keeps the messages until all is done, and
- * it does no harm to do it again. Throws `BrokerUnavailable` and `ResultStoreUnavailable`.
+ * Marks the dropped tasks, and whatever depends on them, as REVOKED. Idempotent: the broker retains the messages until
+ * everything is stored. Throws `BrokerUnavailable` and `ResultStoreUnavailable`.
  */
 export async function endDrop(drop: Drop, home: DropHome): Promise<void> {
   const ending = new Ending(drop.queue, home);
@@ -49,7 +51,7 @@ export async function endDrop(drop: Drop, home: DropHome): Promise<void> {
   await drop.forget();
 }
 
-/** The ids that a client gave to the tasks of a canvas that has not begun. */
+/** The client ids of the tasks in a sent canvas that has not started. */
 function idsWithin(text: string, { taskQueue }: DropHome): readonly string[] {
   return taskQueue?.spec.canvases === undefined ? [] : idsOfMessage(text).ids;
 }
@@ -83,7 +85,7 @@ class Ending {
     const { connection, taskQueue, withOwnResults } = this.#home;
     const results = resultsOnRedis(connection);
     for (const part of chunksOf(metas, endsPerCall)) {
-      // No worker had the task.
+      // No worker ever held the task.
       const textOf = (meta: ResultMeta): string => encodeResultMeta({ ...meta, worker: undefined });
       await results.store(part.map((meta) => ({ id: meta.id, text: textOf(meta), isForWorkers: true })));
       if (!withOwnResults.has(taskQueue?.metadata.name ?? '')) continue;

@@ -1,3 +1,5 @@
+// Builds the task result cache (the `cache` option of tasks) on a connection's Redis, for the engine of that
+// connection.
 import { folderOf } from '#core/celery/large-value.ts';
 import { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
 import type { Config } from '../config.ts';
@@ -7,14 +9,17 @@ import type { RunsCache } from '../runs/ports/run-ports.ts';
 
 export type CacheConfig = Pick<Config, 'cacheBounds' | 'identity' | 'identityPlaces'>;
 
-/** The entries of the connection's namespace. */
+/** The store of the cache entries of the connection's namespace. */
 export function cacheStoreOf(connection: OpenConnection, { cacheBounds: bounds }: CacheConfig = {}): RedisCacheStore {
   const { ref, results: client, settings, namespaceUid = '' } = connection;
   const prefix = settings.resultKeyPrefix;
   return new RedisCacheStore({ client, prefix, bounds, namespaceUid: namespaceUid || ref.namespace });
 }
 
-/** The cache of a connection's runs. A value on a volume counts as there, because the operator mounts none. */
+/**
+ * The cache of a connection's runs. A large value on a volume is assumed to exist, because the operator mounts no
+ * volumes.
+ */
 export function cacheOnRedis(connection: OpenConnection, config: CacheConfig = {}): RunsCache {
   const objects = objectStoreOf(connection, config);
   return {
@@ -22,7 +27,7 @@ export function cacheOnRedis(connection: OpenConnection, config: CacheConfig = {
     bounds: config.cacheBounds,
     hasValue: async (url) => {
       const place = { run: folderOf(url), digest: url.slice(-64) };
-      // The connection may have got another store since.
+      // The connection may have switched to another store since the entry was written.
       if (url !== `${connection.settings.values?.url ?? ''}/${place.run}/${place.digest}`) return false;
       return objects === undefined || objects.has(place);
     },

@@ -1,3 +1,5 @@
+// Wires a `RunEngine`, which drives Workflow runs, to the Redis run store, result store, cache and broker of one open
+// connection. `EngineRegistry` calls this in production.
 import { randomUUID } from 'node:crypto';
 import { defined } from '#core/base/defined.ts';
 import type { Log } from '#core/base/log.ts';
@@ -29,20 +31,21 @@ export interface EngineOnRedisOptions {
   /** The capacity of a queue: how many tasks its live workers can run at once. Undefined while no worker is known. */
   readonly capacityOf: (connection: OpenConnection, queue: string) => number | undefined;
   readonly payloadLimits: PayloadLimits;
-  /** Default: the usual bounds, and the operator has no identity for object stores. */
+  /** Default: the default size limits, and no cloud identity for object stores. */
   readonly cacheConfig?: CacheConfig | undefined;
   /** Default: no task has an image. */
   readonly imagesIn?: (namespace: string) => TaskImages;
-  /** Bounds the memory that runs use in this operator. Default: unbounded. */
+  /** Limits the memory that runs use in this operator. Default: unlimited. */
   readonly memory?: RunsMemory | undefined;
-  /** Default: nobody observes the runs. */
+  /** Default: no metrics are recorded. */
   readonly telemetry?: Telemetry | undefined;
-  /** Default: nobody collects traces. */
+  /** Default: no traces are recorded. */
   readonly tracing?: Tracing | undefined;
 }
 
 /**
- * Makes the engine of a connection. One Redis has its runs and results; messages are in the same Redis or another one.
+ * Creates the engine of a connection. Runs and results are in one Redis; messages may be in the same Redis or on
+ * another server.
  */
 export function engineOnRedis(
   connection: OpenConnection,
@@ -76,7 +79,8 @@ export function engineOnRedis(
 }
 
 /**
- * Finds the queues to which the store of a run sends by itself. Some belong to other connections to the same server.
+ * Resolves the queues to which the run store pushes messages directly. Some belong to other connections that use the
+ * same server.
  */
 function addressesFrom(
   own: OpenConnection,

@@ -1,3 +1,5 @@
+// Holds one `RunEngine` for each open connection. It opens engines on demand, closes them with their connection, and
+// remembers their unfinished runs for the next engine.
 import type { Timers } from '#core/base/timers.ts';
 import { connectionKeyOf, type ConnectionRef, type OpenConnection } from '../connections/connection-state.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
@@ -24,16 +26,24 @@ export interface EngineRegistryOptions extends EngineOnRedisOptions {
 type Reading = Pick<DepthReading, 'waiting' | 'held' | 'lines' | 'rules'>;
 type OpenListener = (connection: OpenConnection, engine: RunEngine) => void;
 
-/** One engine for each open connection. A connection that was opened anew gets a new engine, and its runs begin again. */
+/** When a connection is reopened it gets a new engine, which loads the runs again. */
 export class EngineRegistry {
   readonly #options: EngineRegistryOptions;
   readonly #engines = new Map<OpenConnection, { readonly engine: RunEngine; isOpen: boolean }>();
-  /** The connection of each name that got an engine last. Every reading of depths asks by name. */
+  /**
+   * The most recent connection with an engine, by connection key. Every reading of depths looks the engine up by that
+   * key.
+   */
   readonly #latest = new Map<string, OpenConnection>();
-  /** A new engine has to know the queues with lines before it sends anything. */
+  /**
+   * The latest reading of each connection. A new engine must know which queues are keyed before it publishes anything.
+   */
   readonly #readings = new WeakMap<OpenConnection, Reading>();
   readonly #listeners = new Set<OpenListener>();
-  /** What closed engines knew of their runs, by UID. It is kept because a server that comes back may have lost data. */
+  /**
+   * What closed engines knew about their runs, by UID. It is retained because a server that comes back may have lost
+   * data.
+   */
   readonly #remembered = new Map<string, RememberedRun>();
   readonly #revoked = new Map<string, RevokedIds>();
 
@@ -41,7 +51,7 @@ export class EngineRegistry {
     this.#options = options;
   }
 
-  /** The engine of a connection; the first call begins to open it. */
+  /** Returns the engine of a connection. The first call starts opening it. */
   get(connection: OpenConnection): RegisteredEngine {
     const entry = this.#engines.get(connection) ?? this.#open(connection);
     return entry.isOpen ? { engine: entry.engine } : { waiting: 'the runs of the connection are being taken over' };
@@ -58,7 +68,10 @@ export class EngineRegistry {
     for (const [key, connection] of this.#latest) if (!kept.has(connection)) this.#latest.delete(key);
   }
 
-  /** What Celery clients have revoked in a namespace. Its engines stop the tasks that were given these ids. */
+  /**
+   * The task ids that Celery clients have revoked in a namespace. Its engines stop the tasks that have these client
+   * ids.
+   */
   revokedIn(namespace: string): RevokedIds {
     const revoked = this.#revoked.get(namespace) ?? new RevokedIds();
     this.#revoked.set(namespace, revoked);
@@ -70,12 +83,15 @@ export class EngineRegistry {
     return this.#remembered.get(uid);
   }
 
-  /** Call it when the run goes on, or when nobody will ask for it again. */
+  /** Drops the remembered state of a run. Call it when the run has resumed, or will not be needed again. */
   forgetRun(uid: string): void {
     this.#remembered.delete(uid);
   }
 
-  /** Makes the runs of a namespace that wait for a queue or a connection look again. Returns how many runs it has. */
+  /**
+   * Retries routing for the namespace's runs that wait for a queue or a connection. Returns the number of runs in the
+   * namespace.
+   */
   reroute(namespace: string): number {
     let runs = 0;
     for (const [{ ref }, { engine }] of this.#engines) if (ref.namespace === namespace) runs += engine.reroute();
@@ -98,24 +114,23 @@ export class EngineRegistry {
   }
 
   /**
-   * How many due messages the engine of a connection holds back, by queue. Undefined until it has taken over all its
-   * runs.
+   * How many due messages the engine of a connection holds back, by queue. Undefined until it has loaded all its runs.
    */
   held(ref: ConnectionRef): ReadonlyMap<string, number> | undefined {
     const entry = this.#entryOf(ref);
     return entry?.isOpen === true ? entry.engine.heldBack() : undefined;
   }
 
-  /** How many tasks of a connection's runs wait for their time, by queue. Undefined as for `held`. */
+  /** How many tasks of a connection's runs are not due yet, by queue. Undefined in the same cases as `held`. */
   scheduled(ref: ConnectionRef): ReadonlyMap<string, number> | undefined {
     const entry = this.#entryOf(ref);
     return entry?.isOpen === true ? entry.engine.scheduled() : undefined;
   }
 
   /**
-   * Takes in what was read of a connection's queues. If the ledger in Redis shows messages that are held back, an
-   * engine is opened even if no Workflow asks for one, for example because the Workflows were deleted. Otherwise those
-   * messages would count as demand for ever.
+   * Passes a reading of queue depths to the connection's engine. If the backlog counts in Redis show held messages, an
+   * engine is opened even if no Workflow needs one, for example because the Workflows were deleted. Otherwise those
+   * messages would count as demand forever.
    */
   see(connection: OpenConnection, reading: Reading): void {
     const entry = this.#engines.get(connection);

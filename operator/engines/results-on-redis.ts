@@ -1,3 +1,5 @@
+// Creates the store through which the operator reads, writes and subscribes to Celery task results in a connection's
+// Redis.
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';

@@ -1,3 +1,5 @@
+// Forecasts the next run of each entry of a pool's Celery beat, so that pools with `startAhead` can start pods before
+// the task is sent.
 import { chanceOf } from '#core/base/chance.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { queueKey, type ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
@@ -5,8 +7,8 @@ import { beatCondition } from '../conditions/beat-sending.ts';
 import type { PoolQueues } from '../observed/pool-queues.ts';
 
 /**
- * The next run of each entry of a pool's beat. Only the app knows where a task goes, so an entry is expected on the
- * queue of its last run. Before its first run it is expected on the pool's queue, if the pool has only one.
+ * Only the app knows where a task goes, so an entry is expected on the queue of its last run. Before its first run it
+ * is expected on the pool's queue, if the pool has only one.
  */
 export function expectedOfBeat({ metadata, status = {} }: WorkerPool, queues: PoolQueues): readonly ExpectedWork[] {
   const { beat, conditions = [] } = status;
@@ -16,7 +18,7 @@ export function expectedOfBeat({ metadata, status = {} }: WorkerPool, queues: Po
     if (nextRunAt === undefined || queue === undefined || error !== undefined) return [];
     return [
       {
-        // The name of an entry may be longer than an id.
+        // The name is hashed, because it may be longer than an id.
         id: `beat:${metadata.name}:${Math.floor(chanceOf(name) * 2 ** 32).toString(36)}@${nextRunAt}`,
         work: `entry ${name} of the beat of WorkerPool ${metadata.name}`,
         ...{ queue: queueKey(queues.ref.name, queue), source: 'Beat', atMs: Date.parse(nextRunAt), tasks: 1 },

@@ -1,3 +1,5 @@
+// Looks up what the task result cache has for the unfinished steps of a run, and for how long. The forecast uses this
+// to avoid starting pods for steps that will be cache hits.
 import type { EntryFacts } from '#core/cache/cache-entry.ts';
 import { sourcesOf } from '#core/cache/call-sources.ts';
 import { isOfImages } from '#core/cache/entry-images.ts';
@@ -8,10 +10,13 @@ import { outermostOf } from '#core/canvas/needs.ts';
 import { keysOf, type CachedTask } from '../runs/cache/call-keys.ts';
 import type { RunsCache } from '../runs/ports/run-ports.ts';
 
-/** Of a run with more cached steps, only the first ones that have not ended are looked up. */
+/** Maximum number of unfinished cached steps that are looked up per run. */
 const mostSteps = 100;
 
-/** Asks the cache what it has for the cached steps that have not ended. `taskQueueOf` takes a step. Throws as the cache does. */
+/**
+ * Returns the outlook of each unfinished cached step. `taskQueueOf` takes the index of a step. Throws if the cache
+ * does.
+ */
 export async function outlooksOf(
   view: RunView,
   { store, images }: RunsCache,
@@ -43,7 +48,7 @@ function openTasks({ plan, evaluation }: RunView): readonly CachedTask[] {
   });
 }
 
-/** Whether a step has one call, whose arguments are all there. */
+/** Whether a step makes a single call whose arguments are all known. */
 function isKnown({ plan, evaluation }: RunView, { step }: CachedTask): boolean {
   return step.map === -1 && sourcesOf(plan, step).every((each) => isDone(evaluation.states[each] ?? 'Waiting'));
 }

@@ -1,3 +1,5 @@
+// Forecasts work from the messages that wait for their countdown or eta in the broker's schedule, so that pools with
+// `startAhead` can start pods before they become due.
 import { chanceOf } from '#core/base/chance.ts';
 import { queueKey, type ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
 import type { UpcomingMessages } from '#io/brokers/schedule.ts';
@@ -8,11 +10,11 @@ const readAgainMs = 500;
 
 interface Known {
   expected: readonly ExpectedWork[];
-  /** `Infinity` while a reading is under way. */
+  /** `Infinity` while a read is in progress. */
   readAgainAtMs: number;
 }
 
-/** The messages that wait for their eta in the schedules of one namespace. A schedule is read only while some are near. */
+/** The delayed messages of one namespace. A schedule is read only while some of its messages are due soon. */
 export class DelayedMessages {
   readonly #deps: Pick<ControllerDeps, 'connections' | 'depths' | 'nowMs' | 'log'>;
   readonly #known = new Map<string, Known>();
@@ -21,7 +23,7 @@ export class DelayedMessages {
     this.#deps = deps;
   }
 
-  /** Returns the latest reading of a queue, and begins the next one. */
+  /** Returns the latest reading of a queue, and starts the next read in the background. */
   of(ref: ConnectionRef, queue: string, withinMs: number): readonly ExpectedWork[] {
     const key = queueKey(ref.name, queue);
     const schedule = this.#deps.depths.get(ref)?.schedule;
@@ -52,10 +54,10 @@ export class DelayedMessages {
   }
 }
 
-/** The messages of one second are one piece of work. */
+/** The messages that are due in the same second form one entry of expected work. */
 function expectedOf(upcoming: UpcomingMessages, ref: ConnectionRef, queue: string, nowMs: number): ExpectedWork[] {
   const bySecond = Map.groupBy(upcoming.dueAtMs, (dueAtMs) => Math.floor(dueAtMs / 1_000));
-  // The wire name may be longer than an id.
+  // The queue's name is hashed, because it may be longer than an id.
   const mark = Math.floor(chanceOf(queue) * 2 ** 32).toString(36);
   return [...bySecond].map(([second, times]) => ({
     id: `eta:${mark}@${second}`,

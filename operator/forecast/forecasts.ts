@@ -1,3 +1,6 @@
+// Collects the work that pools with `startAhead` can expect, from live runs, CronWorkflows, Celery beats and delayed
+// messages. It refreshes the forecast every second, and notifies the pool controller when a pool's upcoming work
+// changes.
 import { parseDurationMs } from '#core/base/duration.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { queueKey, type EndingWork, type ExpectedWork, type Forecast } from '#core/scaling/ahead/expected-work.ts';
@@ -17,23 +20,24 @@ type Deps = Pick<
   'reflectors' | 'connections' | 'depths' | 'engines' | 'history' | 'nowMs' | 'timers' | 'log'
 >;
 
-/** `startAhead` in milliseconds. 0 for a pool that starts nothing ahead. */
+/** Returns `startAhead` in milliseconds, or 0 for a pool that starts no pods ahead. */
 export function startAheadMsOf({ spec }: WorkerPool): number {
   const text = spec.autoscaling?.startAhead;
   return text === undefined || spec.paused === true ? 0 : (parseDurationMs(text) ?? 0);
 }
 
-/** The work that is expected for pools with `startAhead`. It does nothing in a namespace without such a pool. */
+/** The forecasts of all namespaces. It does nothing in a namespace without a pool with `startAhead`. */
 export class Forecasts {
   readonly #deps: Deps;
   readonly #namespaces = new Map<string, { readonly forecast: NamespaceForecast; stop: () => void }>();
   readonly #unsubscribe: () => void;
-  /** Called with the key of a pool whose near work has changed. */
+  /** Called with the key of a pool whose upcoming work has changed. */
   onChange: (poolKey: string) => void = () => undefined;
 
   constructor(deps: Deps) {
     this.#deps = deps;
-    // The forecast is never older than the depths. Otherwise a task would count twice: as expected, and as waiting.
+    // Refreshes with every change of queue depths. An older forecast would count a task twice: as expected, and as
+    // waiting.
     this.#unsubscribe = deps.depths.subscribe(({ ref, queues }) => {
       if (queues.size > 0) this.#look(ref.namespace);
     });
@@ -86,9 +90,9 @@ class NamespaceForecast {
   readonly #deps: Deps;
   readonly #messages: DelayedMessages;
   readonly #beats = new WeakMap<WorkerPool, readonly ExpectedWork[]>();
-  /** They know only the queues that `names` lists. */
+  /** The forecasters cover only the queues that `names` lists. */
   #makers: { readonly names: string; readonly runs: RunForecasts; readonly schedules: ScheduleForecasts } | undefined;
-  /** The work that each pool was last woken for, by its key. */
+  /** By pool key: the upcoming work of which the pool was last notified. */
   #near: ReadonlyMap<string, readonly ExpectedWork[]> = new Map();
 
   constructor(namespace: string, deps: Deps) {
@@ -97,7 +101,7 @@ class NamespaceForecast {
     this.#messages = new DelayedMessages(deps);
   }
 
-  /** Returns the pools whose near work has changed. */
+  /** Recomputes the forecast, and returns the pools whose upcoming work has changed. */
   renew(pools: readonly WorkerPool[]): readonly WorkerPool[] {
     const nowMs = this.#deps.nowMs();
     const served = pools.map((pool) => ({ pool, queues: this.#queuesOf(pool) }));
@@ -151,7 +155,7 @@ class NamespaceForecast {
   }
 }
 
-/** Work that has not changed is the same object. */
+/** Compares by identity, because unchanged work is the same object. */
 function isSame(one: readonly ExpectedWork[] = [], other: readonly ExpectedWork[] = []): boolean {
   return one.length === other.length && one.every((work, at) => work === other[at]);
 }

@@ -1,3 +1,5 @@
+// Caches the forecast of each live run, for pools with `startAhead`. Computing a forecast scans all tasks of a run, so
+// it is repeated only when the run has changed or the forecast has expired.
 import { alikeOf } from '#core/canvas/alike.ts';
 import { stepTimesIn, type PastTimes } from '#core/history/expected-end.ts';
 import type { Outlook } from '#core/scaling/ahead/expected-miss.ts';
@@ -10,11 +12,17 @@ import { isPaused } from '../runs/ports/paused-run.ts';
 import type { LiveRun } from '../runs/run/live-run.ts';
 import { outlooksOf } from './cache-outlooks.ts';
 
-/** A changed route or deadline shows in a forecast after this time at the latest. */
+/** The maximum age of a cached forecast, after which a changed route or deadline shows in it. */
 const longestKeptMs = 30_000;
-/** A forecast looks at every slot. That of a large run is made anew only once in so many slots a millisecond. */
+/**
+ * Throttles the forecasts of large runs, which scan every state slot: one is reused for at least a millisecond per this
+ * many slots.
+ */
 const slotsPerMs = 20;
-/** The cache is asked this often about a run that changes, and else once in `longestKeptMs`. */
+/**
+ * The interval at which the result cache is queried for a run that changes. Otherwise it is queried once in
+ * `longestKeptMs`.
+ */
 const askEveryMs = 2_000;
 
 interface Known extends RunForecast {
@@ -24,14 +32,14 @@ interface Known extends RunForecast {
   readonly outlooks: Asked['outlooks'];
 }
 
-/** The latest answer of the cache about a run, and when it was last asked. */
+/** The latest response of the result cache for a run, and when it was last queried. */
 interface Asked {
   outlooks?: ReadonlyMap<number, Outlook> | undefined;
   atMs: number;
   rev: number;
 }
 
-/** The forecasts of live runs for some queues. Each is made again only when its run has changed or its time has passed. */
+/** The forecasts of live runs, for a given set of queues. */
 export class RunForecasts {
   readonly #queues: ReadonlySet<string>;
   readonly #history: RunHistory;
@@ -68,7 +76,7 @@ export class RunForecasts {
       {
         ...{ plan, state, states: evaluation.states, roundsAt, run48, maxParallel, deadlineMs, noCache, queueOf },
         workflow: facts.name,
-        // The run counts by the clock of its Redis.
+        // A run measures time by the clock of its Redis.
         beginsAtMs: nowMs - run.nowTicks * tickMs,
         past: stepTimesIn(past),
         outlooks: this.#outlooksOf(run, nowMs),
@@ -77,21 +85,24 @@ export class RunForecasts {
     );
   }
 
-  /** The latest answer. The next look of the forecast gets that to a new question. */
+  /**
+   * Returns the latest response, and starts a new query if one is due. The next refresh of the forecast gets its
+   * response.
+   */
   #outlooksOf(run: LiveRun, nowMs: number): Asked['outlooks'] {
     if (run.cache === undefined || run.settings.noCache === true) return undefined;
     const asked = this.#asked.get(run) ?? { atMs: -Infinity, rev: -1 };
     this.#asked.set(run, asked);
     if (nowMs - asked.atMs < (asked.rev === run.rev ? longestKeptMs : askEveryMs)) return asked.outlooks;
     [asked.atMs, asked.rev] = [nowMs, run.rev];
-    // While the cache is away the run says so itself.
+    // Errors are ignored, because the run itself reports an unavailable cache.
     void outlooksOf(run.view, run.cache.ofEngine, (step) => run.routeOf(step)?.taskQueue)
       .catch(() => undefined)
       .then((outlooks) => (asked.outlooks = outlooks));
     return asked.outlooks;
   }
 
-  /** Tasks that go the same way share one look at the routes. */
+  /** Tasks that are routed alike share one route lookup. */
   #queuesOf(run: LiveRun): (slot: number) => string | undefined {
     const [alike, found] = [alikeOf(run.plan), new Map<number, string | undefined>()];
     return (slot) => {
@@ -112,6 +123,6 @@ function isFresh(known: Known, run: LiveRun, now: Pick<Known, 'pastRuns' | 'outl
   if (known.pastRuns !== now.pastRuns || known.outlooks !== now.outlooks) return false;
   const ageMs = nowMs - madeAtMs;
   if (ageMs < run.view.state.slots.length / slotBytes / slotsPerMs) return true;
-  // The forecast of a late run is stale at once. It only moves with the clock.
+  // The forecast of an overdue run is stale immediately, but changes only with the clock, so it is reused for a second.
   return rev === run.rev && ageMs < longestKeptMs && (nowMs < staleAtMs || ageMs < 1_000);
 }

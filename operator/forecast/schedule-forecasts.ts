@@ -1,3 +1,5 @@
+// Forecasts the work of the next run of each CronWorkflow before that run exists, by compiling its spec. Pools with
+// `startAhead` can then have pods ready at the scheduled time.
 import { msOf } from '#core/base/iso-date.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import type { Log } from '#core/base/log.ts';
@@ -27,9 +29,12 @@ import type { Reflectors } from '../observed/reflectors.ts';
 import { routedQueueOf } from '../observed/routed-queue.ts';
 import { outlooksOf } from './cache-outlooks.ts';
 
-/** Each look plans so many runs at most, so that many schedules with the same time do not hold up the operator. */
+/**
+ * Maximum number of runs that are compiled per refresh, so that many schedules with the same time do not block the
+ * operator.
+ */
 const plansPerLook = 50;
-/** A changed template or route shows in a forecast after this time at the latest. */
+/** The maximum age of a cached forecast, after which a changed template or route shows in it. */
 const longestKeptMs = 60_000;
 
 interface Sources {
@@ -52,7 +57,7 @@ interface NextRun {
   readonly dueAtMs: number;
 }
 
-/** The forecasts of the next run of each CronWorkflow in one namespace, for some queues. */
+/** The forecasts of the CronWorkflows of one namespace, for a given set of queues. */
 export class ScheduleForecasts {
   readonly #namespace: string;
   readonly #queues: ReadonlySet<string>;
@@ -66,7 +71,7 @@ export class ScheduleForecasts {
     this.#sources = sources;
   }
 
-  /** Of the runs that are due before `untilMs`. */
+  /** Returns the forecasts of the runs that are due before `untilMs`. */
   all(nowMs: number, untilMs: number): readonly Forecast[] {
     const { cronWorkflows, taskQueues } = this.#sources.reflectors;
     const before = this.#known;
@@ -87,7 +92,7 @@ export class ScheduleForecasts {
     return [...this.#known.values()].map(({ forecast }) => forecast);
   }
 
-  /** Sets the forecast as soon as the times of earlier runs were read. */
+  /** Sets the forecast asynchronously, once the timings of earlier runs have been read. */
   #make(schedule: CronWorkflow, routes: RouteTable, known: Known): void {
     const next = this.#nextRunOf(schedule);
     const queues = next?.plan.steps.map((step) => routeOf(step, next.spec, routes)) ?? [];
@@ -130,7 +135,7 @@ function isFresh(known: Known | undefined, schedule: CronWorkflow, nowMs: number
   return known?.schedule === schedule && nowMs - known.madeAtMs <= longestKeptMs;
 }
 
-/** `Infinity` if the next run may be skipped, or may have to wait for an earlier one. */
+/** Returns when the next run is due. `Infinity` if it may be skipped, or may have to wait for an earlier run. */
 export function dueAtOf({ spec, status = {} }: CronWorkflow): number {
   const { state, nextRun = '', running = 0 } = status;
   const mayWait = running > 0 && (spec.overlap === 'Skip' || spec.overlap === 'Wait');

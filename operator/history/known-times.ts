@@ -1,15 +1,15 @@
+// An in-memory cache of how long earlier runs took, from which the end of each live run is estimated. Runs with the
+// same steps share one reference-counted entry, because ten thousand copies would take a tenth of the operator's
+// memory.
 import type { PastTimes } from '#core/history/expected-end.ts';
 
 interface KnownRun {
   readonly shape: string;
-  /** When milestones of the run itself ended. */
+  /** When the milestones of this run ended. */
   readonly ends: Map<number, number>;
 }
 
-/**
- * How long earlier runs took, for each run under way. Runs with the same steps share it: ten thousand copies would take
- * a tenth of the operator's memory.
- */
+/** Maps each live run to the timings of earlier runs with its shape. */
 export class KnownTimes {
   readonly #shapes = new Map<string, { past: readonly PastTimes[]; runs: number }>();
   readonly #runs = new Map<string, KnownRun>();
@@ -18,7 +18,7 @@ export class KnownTimes {
     return this.#runs.has(uid);
   }
 
-  /** The latest times replace those of all runs with the same shape. */
+  /** The new timings replace those of all runs with the same shape. */
   add(uid: string, shape: string, past: readonly PastTimes[]): void {
     this.forget(uid);
     this.#runs.set(uid, { shape, ends: new Map() });
@@ -39,7 +39,7 @@ export class KnownTimes {
     if (known.runs === 0) this.#shapes.delete(shape);
   }
 
-  /** How many shapes are known. */
+  /** The number of cached shapes. */
   get size(): number {
     return this.#shapes.size;
   }

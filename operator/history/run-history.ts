@@ -1,3 +1,5 @@
+// Writes a history record to Redis for each run that ends, which the data API serves as a PastWorkflow. Also reads the
+// timings of earlier runs with the same steps, to estimate when a live run will end and to forecast its work.
 import { createHash } from 'node:crypto';
 import type { Log } from '#core/base/log.ts';
 import type { Plan } from '#core/canvas/plan.ts';
@@ -34,7 +36,7 @@ export interface RunHistoryOptions {
   readonly bounds: HistoryBounds;
   /** Whether runs are to be copied to PostgreSQL (`maintenance/copy-past-runs.ts`). */
   readonly areCopied: boolean;
-  /** Whether runs of a namespace record the times of all their steps, for `startAhead`. Default: no. */
+  /** Whether the runs of a namespace record the timings of all their steps, for `startAhead`. Default: no. */
   readonly timesStepsIn?: (namespace: string) => boolean;
   readonly log: Log;
   readonly nowMs: () => number;
@@ -44,21 +46,27 @@ export interface EndedWorkflow extends Omit<EndedRun, 'times'> {
   readonly identity: RunIdentity;
 }
 
-/** Only the times of the last ten runs with the same steps are kept, so a flood of runs gives no more in a second. */
+/**
+ * Maximum number of runs with the same steps whose timings are recorded per second. Only those of the last ten are
+ * retained anyway.
+ */
 const TIMED_A_SECOND = 10;
 
-/** How long the UID of a namespace is used. Nobody deletes one, makes it again and ends a run in it sooner. */
+/**
+ * How long the UID of a namespace is cached. Nobody deletes a namespace, recreates it and ends a run in it faster than
+ * this.
+ */
 const UID_MS = 5_000;
 
 /** A run whose record cannot be written ends without one after this time. */
 const GIVE_UP_MS = 15_000;
 
-/** Records each run when it ends, and estimates from earlier runs when a run will end. */
+/** A failure to write the history delays the end of a run for a limited time, and never fails it. */
 export class RunHistory {
   readonly #options: RunHistoryOptions;
   readonly #uids = new Map<string, { readonly uid: Promise<string>; readonly atMs: number }>();
   readonly #past = new KnownTimes();
-  /** Runs with the same steps that begin together share one reading. */
+  /** Runs with the same steps that begin together share one read. */
   readonly #readings = new Map<string, Promise<readonly PastTimes[]>>();
   readonly #failingSinceMs = new Map<string, number>();
   #timed = { second: 0, counts: new Map<string, number>() };
@@ -67,7 +75,7 @@ export class RunHistory {
     this.#options = options;
   }
 
-  /** Reads how long earlier runs took, before the first status of a run is written. Never fails. */
+  /** Loads the timings of earlier runs, before the first status of a run is written. Never rejects. */
   async prepare(workflow: Workflow, plan: Plan, connection: string): Promise<void> {
     const [uid, { namespace, name }] = [runUidOf(workflow), workflow.metadata];
     const shape = this.#options.bounds.maxRuns === 0 || this.#past.has(uid) ? undefined : digestOf(plan);
@@ -81,7 +89,7 @@ export class RunHistory {
     }
   }
 
-  /** The times of earlier runs with the steps of a live run. */
+  /** Returns the timings of earlier runs with the same steps as a live run. */
   pastOf(uid: string): readonly PastTimes[] {
     return this.#past.of(uid)?.past ?? [];
   }
@@ -92,7 +100,7 @@ export class RunHistory {
     return (shape === undefined ? undefined : await this.#read(home, shape).catch(() => undefined)) ?? [];
   }
 
-  /** When the run will probably end. Undefined if nobody knows. */
+  /** Estimates when the run will end. Returns undefined if there is no estimate. */
   expectedEnd({ run }: RunDriver): string | undefined {
     const { view, identity, begunAtMs, settings } = run;
     const { past, ends } = this.#past.of(identity.uid) ?? { past: [] };
@@ -106,8 +114,8 @@ export class RunHistory {
   }
 
   /**
-   * Records a run that has ended, before its status says so: whoever finds it unfinished after a crash records it again.
-   * `Later`: its Redis did not take the record, so the caller comes back in a moment.
+   * Records an ended run before its status says that it has ended, so that an operator that finds it unfinished after a
+   * crash records it again. `Later` means that its Redis did not accept the record, and the caller must retry shortly.
    */
   async add(workflow: Workflow, status: WorkflowStatus, driver: RunDriver): Promise<'Done' | 'Later'> {
     const { bounds, log, nowMs } = this.#options;
@@ -128,8 +136,8 @@ export class RunHistory {
   }
 
   /**
-   * Records runs of one connection that have ended together. With the UID that their store has for the namespace, this does not
-   * need the API server. Rejects if it may help to try again.
+   * Records runs of one connection that have ended together. If the caller passes the namespace UID that their store
+   * has, this does not need the API server. Rejects if a retry may help.
    */
   async addAll(runs: readonly EndedWorkflow[], namespaceUid?: string): Promise<void> {
     const [first] = runs;
@@ -137,7 +145,7 @@ export class RunHistory {
     const { namespace } = first.workflow.metadata;
     try {
       const ref = { namespace, name: first.status.home?.connection ?? '' };
-      // A store uses the name where the operator may not read the namespace.
+      // A store uses the namespace's name as its UID if the operator may not read the namespace.
       await this.#store(await this.#placeOf(ref, namespaceUid === namespace ? '' : namespaceUid), runs);
     } catch (error) {
       if (mayHelpToWait(error, 0)) throw error;
@@ -176,9 +184,9 @@ export class RunHistory {
     };
   }
 
-  /** Undefined if the times of the run are not to be kept. */
+  /** Returns undefined if the timings of the run are not to be recorded. */
   #timedShapeOf({ workflow, status, view, identity }: EndedWorkflow): string | undefined {
-    // Only the last ten runs are kept, so a run without any work would push out one that tells something.
+    // Only the last ten runs are retained, so a fully cached run would evict an informative one.
     if (status.state !== 'Succeeded' || identity.round > 0 || status.cached === status.total) return undefined;
     const [second, key] = [
       Math.floor(this.#options.nowMs() / 1_000),
@@ -214,14 +222,14 @@ export class RunHistory {
     for (const [key, { atMs }] of this.#uids) if (nowMs - atMs > UID_MS) this.#uids.delete(key);
     const known = this.#uids.get(namespace) ?? { uid: readNamespaceUid(this.#options.client, namespace), atMs: nowMs };
     this.#uids.set(namespace, known);
-    // The next caller asks again.
+    // A failure is not cached, so the next caller tries again.
     known.uid.catch(() => this.#uids.delete(namespace));
     return known.uid;
   }
 }
 
 /**
- * Whether a run should wait with its end until its record can be written. No wait gives an account more rights,
+ * Whether the end of a run should be delayed until its record can be written. Waiting does not fix missing permissions,
  * and a full Redis needs its runs to end.
  */
 export function mayHelpToWait(error: unknown, failingForMs: number): boolean {

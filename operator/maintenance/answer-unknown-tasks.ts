@@ -1,13 +1,16 @@
+// Background job that replies to workers that claimed a task which they have not registered: may another worker of the
+// queue know it? This happens during a rollout, when new tasks arrive while old workers still run, and when pools with
+// different images share a queue.
 import { whereKnown } from '#core/routing/where-known.ts';
 import type { TaskAnswer } from '#io/brokers/task-places.ts';
 import type { AskedTask } from '#io/brokers/broker-depths.ts';
 import { crewsOn } from '../observed/crews.ts';
 import type { Job } from './job.ts';
 
-/** Questions about the same task belong together if they follow one another within this time. */
+/** Queries about the same task belong to one inquiry if they follow one another within this time. */
 const sameWithinMs = 5_000;
 
-/** The questions about one task of a queue. Times are those of the Redis server. */
+/** The workers' queries about one task of a queue. Times are those of the Redis server. */
 interface Inquiry {
   readonly queue: string;
   readonly task: string;
@@ -17,10 +20,7 @@ interface Inquiry {
   answeredAtMs: number;
 }
 
-/**
- * Answers workers that took a task which they do not know: whether other workers of the queue may know it. A rollout
- * brings new tasks while old workers still take messages, and pools with different images may share a queue.
- */
+/** Finds the workers' queries in each reading of queue depths, and replies through the broker. */
 export const answerUnknownTasks: Job = ({ reflectors, config }) => ({
   onConnection: ({ connection: { ref, broker }, attempt }) => {
     let inquiries: ReadonlyMap<string, Inquiry> | undefined;
@@ -31,7 +31,7 @@ export const answerUnknownTasks: Job = ({ reflectors, config }) => ({
         if (inquiries === undefined) return;
         const answers = answersTo(inquiries, crewsOn(ref, { reflectors, defaultImage: config.workerImage }));
         if (answers.length === 0) return;
-        // A worker that gets no answer asks again.
+        // A worker that gets no reply queries again.
         void attempt({ message: 'could not answer where a task is known' }, () => broker.answerWhereKnown(answers));
       },
     };

@@ -1,3 +1,5 @@
+// Background job that health-checks each connection's store for large values, so that wrong credentials are reported
+// before a result is lost.
 import { cutText } from '#core/base/cut-text.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
@@ -6,18 +8,21 @@ import { objectStoreOf } from '../connections/object-store-of.ts';
 import type { Job } from './job.ts';
 
 const usualLookMs = 5 * 60_000;
-/** While the store does not work. */
+/** The interval between checks while the store is failing. */
 const soonMs = 15_000;
-/** No Workflow has this UID, so there is nothing to delete. To look for it needs the account, the bucket and its list. */
+/**
+ * No Workflow has this UID, so deleting its values removes nothing. The attempt still needs the account, the bucket and
+ * the permission to list it.
+ */
 const noRun = 'arpeggio-looks-at-the-store';
 
-/** How often the report about a volume is read. */
+/** How often the workers' report about a volume is read. */
 const volumeLookMs = 5_000;
 const mostCharacters = 500;
 
 /**
- * Looks at the object stores for large values, so that a wrong key shows before a result is lost. The operator does not
- * mount volumes, so for those it reads what workers have reported.
+ * Probes an object store directly. The operator does not mount volumes, so for a volume it reads what workers have
+ * reported.
  */
 export const checkValueStore: Job = ({ config, valueStoreTroubles }) => ({
   onConnection: ({ connection, note }) => {
@@ -34,7 +39,7 @@ export const checkValueStore: Job = ({ config, valueStoreTroubles }) => ({
     if (values === undefined || !('claim' in values)) return undefined;
     const books = new ValueBooks(connection.results, resultKeyPrefix);
     const run = async (): Promise<void> => {
-      // A Redis that does not answer shows in the state of the connection.
+      // An unreachable Redis is already reported in the state of the connection.
       const text = await books.trouble().catch(() => undefined);
       note(valueStoreTroubles, text && cutText(plainLine(text), mostCharacters));
     };

@@ -1,5 +1,6 @@
-// Garbage-collects ended runs: compacts those whose Workflows exist, and deletes the state of those whose Workflows are gone.
-// It reconciles the namespace's index of runs with its Workflows, so it also finds what was deleted while no operator ran.
+// Background job that garbage-collects ended runs in Redis: it compacts those whose Workflows exist, and deletes the
+// state of those whose Workflows were deleted. It reconciles the namespace's index of runs with its Workflows, so it
+// also finds what was deleted while no operator ran.
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { nameOf } from '#io/kube/object.ts';
@@ -10,7 +11,10 @@ import { isLive } from '../controllers/workflow/workflow-settings.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
 
 const intervalMs = 15_000;
-/** The client of a deleted Workflow is told its end from the run's results, which usually takes a moment. */
+/**
+ * Delay before the state of a deleted Workflow is removed. Its client's outcome is written from the run's results,
+ * which usually takes a moment.
+ */
 const graceMs = 5_000;
 const concurrency = 32;
 
@@ -45,11 +49,11 @@ class RunCollector {
   readonly #scope: JobScope;
   readonly #retention: RunRetention;
   readonly #deps: JobDeps;
-  /** Since when the Workflow of a run is known to be gone, by the run's UID. */
+  /** Since when each run's Workflow is known to be deleted, by the run's UID. */
   readonly #goneSinceMs = new Map<string, number>();
   /** Where the clients of deleted canvases expect the outcome, by the run's UID. */
   readonly #clientResultIds = new Map<string, string>();
-  /** The ends of runs without an object, which the operator no longer has in memory. */
+  /** The ends of CanvasRuns that the operator no longer has in memory. */
   readonly #settled = new Map<string, RunEnd>();
   #hasIndexedPastRuns = false;
 
@@ -75,7 +79,7 @@ class RunCollector {
   async collect(): Promise<void> {
     const { reflectors, objectless, timers } = this.#deps;
     const index = await this.#retention.list();
-    // The Workflows are read after the index, so a run that has just begun has its Workflow among them.
+    // The Workflows are read after the index, so the Workflow of a run that has just begun is among them.
     const workflows = reflectors.workflows.group(this.#scope.connection.ref.namespace);
     const listed = new Set(workflows.map(runUidOf));
     const orphans = await objectless.without(
@@ -100,11 +104,14 @@ class RunCollector {
     this.#scope.runWithin(graceMs);
   }
 
-  /** The watch has not reported these deletions, and it may lag behind a Workflow that exists. */
+  /**
+   * Confirms with the API server that these runs have no Workflow. The watch has not reported a deletion, and it may
+   * not have seen a new Workflow yet.
+   */
   async #confirmGone(uids: readonly string[]): Promise<void> {
     if (uids.length === 0) return;
     const { reflectors, timers } = this.#deps;
-    // Runs without an object are dropped all the time. Their state is about to expire, so they need no request to the API server.
+    // CanvasRuns are dropped all the time. Their state is about to expire, so they need no request to the API server.
     const leftMs = await this.#retention.stateLeftMs(uids);
     const isInDoubt = leftMs.some((ms) => ms > droppedRunSeconds * 1_000);
     const workflows = isInDoubt ? await reflectors.workflows.listAfresh([this.#scope.connection.ref.namespace]) : [];
@@ -131,7 +138,7 @@ class RunCollector {
     return { rev, hasSucceeded: state === 'Succeeded', ignoredIds: ignoredResultsOf(workflow) };
   }
 
-  /** A run that cannot be read must not hold up the others. */
+  /** Runs an action on each run, in batches. A run that cannot be read must not hold up the others. */
   async #forEach<T>(runs: readonly T[], action: (run: T) => Promise<void>): Promise<void> {
     const { attempt, hasEnded } = this.#scope;
     const failure = { message: 'an ended run could not be garbage-collected; trying again' };

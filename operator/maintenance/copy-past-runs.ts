@@ -1,3 +1,5 @@
+// Background job that copies the history of ended runs from Redis to PostgreSQL, and deletes rows that are older than
+// the history's maximum age.
 import { errorText } from '#core/base/error-text.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
@@ -7,22 +9,22 @@ import type { Job, JobDeps, Work } from './job.ts';
 
 type Postgres = Pick<PostgresHistory, 'prepare' | 'add' | 'dropBefore' | 'close'>;
 
-/** How often ended runs are copied, and how many of a connection at once. */
+/** How often ended runs are copied, and how many runs of a connection go into one batch. */
 const [EVERY_MS, AT_ONCE] = [5_000, 100];
 
-/** How often old runs are dropped, and how many in one statement, so that it takes no longer than a moment. */
+/** How often old runs are deleted, and how many by one statement, so that each statement is quick. */
 const [DROP_EVERY_MS, DROPPED_AT_ONCE] = [3_600_000, 1_000];
 
 /**
- * Copies ended runs from Redis to PostgreSQL, if the chart names one. While PostgreSQL is away, they wait in Redis, and no
- * run notices it.
+ * Does nothing unless the chart names a PostgreSQL. While that is unreachable, ended runs wait in Redis, and no run is
+ * affected.
  */
 export const copyPastRuns: Job = (deps) => {
   const { historyUrl } = deps.config;
   return historyUrl === undefined ? undefined : copyTo(new PostgresHistory(historyUrl, deps.config), deps);
 };
 
-/** One connection after the other, because they share the PostgreSQL. */
+/** Copies from one connection at a time, because they share the PostgreSQL. */
 export function copyTo(postgres: Postgres, { connections, config, log, nowMs, term }: JobDeps): Work {
   let [isPrepared, isAway, droppedAtMs] = [false, false, 0];
   const run = async (): Promise<void> => {
@@ -31,7 +33,8 @@ export function copyTo(postgres: Postgres, { connections, config, log, nowMs, te
       isPrepared = true;
       for (const connection of connections.listReady()) await copyFrom(connection, postgres, term);
       if (nowMs() - droppedAtMs > DROP_EVERY_MS) {
-        // Even if it fails: a slow PostgreSQL would otherwise get the same work again and again.
+        // Set before the attempt, so that it also counts if it fails. A slow PostgreSQL would otherwise get the same
+        // work again and again.
         droppedAtMs = nowMs();
         await dropOld(postgres, nowMs() - config.history.maxAgeMs, term);
       }
@@ -61,7 +64,7 @@ async function copyFrom(connection: OpenConnection, postgres: Postgres, term: Ab
       await forgetUncopied(place, names);
     }
   } catch (error) {
-    // A Redis that is away says so at its TaskQueues.
+    // An unreachable Redis is already reported in the conditions of its TaskQueues.
     if (!(error instanceof BrokerUnavailable)) throw error;
   }
 }

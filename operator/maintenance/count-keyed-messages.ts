@@ -1,9 +1,10 @@
-// Turns the totals that Redis keeps for queues with `perKey` or `unique` into increments of metrics.
+// Background job that turns the running totals that Redis keeps for keyed queues (`perKey` or `unique`) into increments
+// of Prometheus counters.
 import type { LinesDepth } from '#io/brokers/broker-depths.ts';
 import { queuesOnWire } from '../observed/routed-queue.ts';
 import type { Job } from './job.ts';
 
-/** Counts the calls that were merged, and the messages that lacked their key, between two readings. */
+/** Counts the duplicate calls that were merged, and the messages that lacked their key, between two readings. */
 export const countKeyedMessages: Job = ({ telemetry, reflectors }) => ({
   onConnection: ({ connection: { ref } }) => {
     let previous: ReadonlyMap<string, LinesDepth> | undefined;

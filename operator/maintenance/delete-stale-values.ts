@@ -1,3 +1,5 @@
+// Background job that garbage-collects large values (arguments and results in an object store or on a volume) once no
+// run or cache entry needs them.
 import { errorText } from '#core/base/error-text.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -12,15 +14,18 @@ import { isLive } from '../controllers/workflow/workflow-settings.ts';
 import type { ConnectionWork, Job, JobDeps, JobScope } from './job.ts';
 
 const lookEveryMs = 5 * 60_000;
-/** Many Workflows may be deleted at about the same time, and a look may list them all. One look serves them all. */
+/**
+ * Delay between the deletion of a Workflow and the scan. A scan may list all Workflows, so deletions that come close
+ * together share one.
+ */
 const gatherMs = 5_000;
-/** How soon to look again at a run whose state is about to be deleted. That may show that its results have expired. */
+/** How soon to recheck a run whose state is about to be deleted. Its results may then turn out to have expired. */
 const collectedMs = 10_000;
 
 /**
- * Deletes the large values of runs that nobody needs any more: their Workflow is gone and their results have expired, or
- * they ended so long ago that nothing of the run is kept. Looks when a connection opens, after a Workflow was deleted, and
- * every few minutes. So it also finds what was left while no operator ran.
+ * A run's values are stale when its Workflow is deleted and its results have expired, or when it ended so long ago that
+ * nothing of it is retained. The job scans when a connection opens, after a Workflow is deleted, and every few minutes,
+ * so it also finds what was left while no operator ran.
  */
 export const deleteStaleValues: Job = (deps, scopesIn) => ({
   close: deps.reflectors.workflows.subscribe(({ key, object }) => {
@@ -39,12 +44,13 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
   const objects = objectStoreOf(connection, config);
   const store = objects === undefined ? undefined : new BookedValueStore(objects, books);
   let usersAtMs = -Infinity;
-  // Since when runs without a Workflow have had state: as of the last look, and of this one.
+  // Since when each run without a Workflow has still had state: as of the previous scan, and of this one.
   let [waitingSinceMs, stillWaiting] = [new Map<string, number>(), new Map<string, number>()];
   const staleAmong: StaleAmong = async (runs) => {
     const orphans = await withoutListedOwner(runs, deps);
     const reserved = await readReservations(connection.results, connection.settings.resultKeyPrefix, orphans);
-    // The state of a run of an older release may only expire, so a run hastens the looks for a limited time.
+    // The state of an older release's run may never be deleted and only expire, so a run triggers early scans for a
+    // limited time only.
     for (const [run, { hasState }] of reserved) {
       if (!hasState) continue;
       const sinceMs = waitingSinceMs.get(run) ?? nowMs();
@@ -52,7 +58,7 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
       if (nowMs() - sinceMs < 6 * collectedMs) runWithin(collectedMs);
     }
     const unread = orphans.filter((run) => !reserved.has(run));
-    // The local copy may lack a Workflow that has just been created, or that another operator drives.
+    // The watch cache may lack a Workflow that has just been created, or that another operator drives.
     return unread.length === 0 ? [] : notNeededBy(await deps.reflectors.workflows.listAfresh(), unread, nowMs());
   };
   const look = async (): Promise<void> => {
@@ -60,10 +66,10 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
     [waitingSinceMs, stillWaiting] = [stillWaiting, new Map<string, number>()];
     for (const folder of await staleFolders(cached, folders, staleAmong)) {
       if (isCacheFolder(folder)) await cached.forget(folder);
-      // The operator mounts no volumes of users. The next worker that runs deletes the values there.
+      // The operator does not mount users' volumes. The next worker that runs deletes the values there.
       await (store?.removeRun(folder) ?? books.leaveToWorkers(folder));
     }
-    // This reads the users of every cached value, so the looks that follow deleted Workflows leave it out.
+    // The next step reads the users of every cached value, so the extra scans that follow deleted Workflows skip it.
     if (nowMs() - usersAtMs < lookEveryMs - gatherMs) return;
     usersAtMs = nowMs();
     await cached.dropStaleUsers(folders.filter(isCacheFolder), staleAmong);
@@ -78,7 +84,10 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
   };
 }
 
-/** The folder of a cached task is needed by its entry, by the run that made it, and by those that took it from there. */
+/**
+ * Finds the folders that nobody needs. The folder of a cached task is needed by its cache entry, by the run that
+ * produced it, and by the runs that got it as a cache hit.
+ */
 async function staleFolders(
   cached: CachedValues,
   folders: readonly string[],

@@ -5,7 +5,10 @@ import type { OpenConnection } from '../connections/connection-state.ts';
 import { wireNameOf } from '../observed/routed-queue.ts';
 import type { Job } from './job.ts';
 
-/** Drops the dead letters that TaskQueues no longer want to keep (`deadLetters`). */
+/**
+ * Background job that deletes the dead letters that exceed a TaskQueue's retention (`deadLetters.maxKept` and
+ * `deadLetters.ttl`).
+ */
 export const dropOldDeadLetters: Job = ({ log, nowMs }) => ({
   onConnection: ({ connection, queues, attempt }) => ({
     everyMs: 30_000,

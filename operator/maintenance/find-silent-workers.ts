@@ -1,3 +1,5 @@
+// Background job that finds workers that hold messages but have stopped renewing their lease, and reports them to the
+// controllers. If the worker's node is lost too, the job requeues the messages.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { containerEndsOf } from '../observed/container-ends.ts';
@@ -11,9 +13,11 @@ import type { Job, JobDeps, JobScope } from './job.ts';
 
 /** A lease expires this long after its last renewal. */
 const leaseMs = 10_000;
-/** How long a worker is silent before this is shown. A container that restarts is silent for a moment. */
+/**
+ * How long a worker must be unresponsive before it is reported. A container that restarts is unresponsive for a moment.
+ */
 const toldAfterMs = 15_000;
-/** How long a worker and its node must both be silent before the messages go back to their queues. */
+/** How long a worker and its node must both be unresponsive before the messages are requeued. */
 const givenUpAfterMs = 60_000;
 const lookEveryMs = 5_000;
 
@@ -26,14 +30,13 @@ interface Watch {
 }
 
 /**
- * Finds workers whose lease has expired and that still have messages. Kubernetes keeps the pods of a vanished node
- * until somebody deletes the node. Their messages go back to the queues earlier: when node and worker have both been
- * silent for a minute.
+ * Kubernetes keeps the pods of a vanished node until somebody deletes the node. This job requeues their messages
+ * earlier: when node and worker have both been unresponsive for a minute.
  */
 export const findSilentWorkers: Job = (deps) => ({
   onConnection: (scope) => {
     const { timers, nowMs: clockMs, silent } = deps;
-    // By the UID of the pod.
+    // Keyed by pod UID.
     const watches = new Map<string, Watch>();
     const show = (): void => {
       const shown = [...watches.values()].flatMap((watch) => watch.shown ?? []);
@@ -55,7 +58,7 @@ export const findSilentWorkers: Job = (deps) => ({
     };
     return {
       see: ({ reading }) => {
-        // A worker reports by writing to Redis. While Redis refuses writes, silence means nothing.
+        // A worker renews its lease by writing to Redis. While Redis refuses writes, an expired lease proves nothing.
         const pods = silentPodsIn(scope.takesWrites() ? reading : undefined, scope, deps);
         for (const [uid, { shown }] of watches)
           if (!pods.has(uid) && watches.delete(uid) && shown !== undefined) show();
@@ -66,8 +69,8 @@ export const findSilentWorkers: Job = (deps) => ({
 });
 
 /**
- * By UID. `returnLostMessages` looks after workers that have ended. Pods of other namespaces that share this Redis are
- * examined with their own connections.
+ * The running pods that hold messages and have no lease, by UID. `returnLostMessages` handles workers that have ended.
+ * Pods of other namespaces that share this Redis are examined through their own connections.
  */
 function silentPodsIn(
   reading: DepthReading | undefined,
@@ -84,7 +87,10 @@ function silentPodsIn(
   return pods;
 }
 
-/** Takes the messages back if it is time. Resolves to whether the worker is to be shown differently. */
+/**
+ * Requeues the worker's messages if the timeout has passed. Resolves to whether the report about the worker has
+ * changed.
+ */
 async function examine(
   pod: Pod,
   watch: Watch,
@@ -100,7 +106,8 @@ async function examine(
     log.warn({ ...who, messages }, 'handed back what a worker held that vanished with its node');
     return false;
   }
-  // Older launchers stop reporting while they finish their tasks. The kubelet ends a stopping pod in any case.
+  // Older launchers stop renewing the lease while they finish their tasks. The kubelet kills a terminating pod in any
+  // case.
   const taskIds = atMs === undefined && deletionTimestamp !== undefined ? [] : await broker.heldIds(uid);
   takeOverRuns(taskIds, who.namespace, objectless);
   const [before, clockAtMs] = [watch.shown, atMs === undefined ? undefined : sinceClockMs + atMs - sinceMs];
@@ -108,12 +115,15 @@ async function examine(
   return !isAlike(before, watch.shown);
 }
 
-/** A worker-driven run has no status that could name the worker. */
+/**
+ * Moves the affected worker-driven runs to the engine, because such a run has no status that could name the
+ * unresponsive worker.
+ */
 function takeOverRuns(taskIds: readonly string[], namespace: string, objectless: JobDeps['objectless']): void {
   for (const { run48 } of taskIds.flatMap((id) => decodeTaskId(id) ?? [])) objectless.takeOver(run48, namespace);
 }
 
-/** When both will have been silent for long enough. Undefined while the node responds. */
+/** When worker and node will both have been unresponsive for long enough. Undefined while the node responds. */
 function givenUpAtMs({ sinceMs, lostSinceMs }: Watch): number | undefined {
   return lostSinceMs === undefined ? undefined : Math.max(sinceMs, lostSinceMs) + givenUpAfterMs;
 }

@@ -1,12 +1,14 @@
+// Background job that completes interrupted drops. When a user drops waiting tasks, the data API removes their messages
+// and then stores REVOKED results. If it stops or loses Redis in between, this job stores the results.
 import { endDrop } from '../dropping/end-drop.ts';
 import { queuesWithOwnResults } from '../observed/own-results.ts';
 import { wireNameOf } from '../observed/routed-queue.ts';
 import type { Job } from './job.ts';
 
-/** The data API needs a fraction of a second for a drop. */
+/** A drop that is older than this counts as abandoned. The data API needs only a fraction of a second for one. */
 const LEFT_SECONDS = 30;
 
-/** Ends the tasks that the data API has taken out of a queue, if it stopped or lost its Redis before it had done that. */
+/** Finishes the abandoned drops of each connection. */
 export const finishDrops: Job = ({ reflectors }) => ({
   onConnection: ({ connection, queues }) => ({
     everyMs: 30_000,

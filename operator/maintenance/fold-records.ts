@@ -1,12 +1,20 @@
+// Background job that reads the attempt events that workers append to Redis when a task starts or ends, and aggregates
+// them into counts, failure groups and costs.
 import { AttemptFolder } from '../attempts/attempt-folder.ts';
 import { ObservedAttempts } from '../attempts/observed-attempts.ts';
 import { resultsPlaceOf, type OpenConnection } from '../connections/connection-state.ts';
 import type { Job } from './job.ts';
 
-/** The record holds some 20,000 notes. Workers that write more in this time overflow it once, and are then followed. */
+/**
+ * The Redis list of attempt events holds about 20,000 events. If workers write more within this interval, it overflows
+ * once, and the aggregator then keeps up with them.
+ */
 const everyMs = 1_000;
 
-/** Folds the record of attempts of each Redis that connections lead to. Of those that share one, the oldest does it. */
+/**
+ * Runs one aggregator for each Redis database and prefix. If several connections share one, the oldest connection runs
+ * it.
+ */
 export const foldRecords: Job = (deps) => {
   const observed = new ObservedAttempts(deps.reflectors, deps.depths, deps.nowMs);
   const usersByPlace = new Map<string, Set<OpenConnection>>();

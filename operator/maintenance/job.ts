@@ -1,3 +1,6 @@
+// The interface of the leader's background jobs. A job declares periodic work for the whole term, for each open
+// connection, or both. `operator/maintenance/jobs.ts` lists the jobs, and `operator/maintenance/run-jobs.ts` schedules
+// them.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Noting } from '../connections/connection-board.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
@@ -6,12 +9,12 @@ import type { CostParts } from '../cost/open-costs.ts';
 import type { DepthChange } from '../depths/depths.ts';
 import type { RememberedQueues } from './remembered-queues.ts';
 
-/** What jobs have in one term as leader. */
+/** The dependencies that jobs get for one term as leader. */
 export type JobDeps = ControllerDeps & CostParts & { readonly remembered: RememberedQueues };
 
 /**
- * Work that a leader does in the background. It is called once for each term, and says what is to be done in the term
- * and on each connection. `scopesIn` gives its scopes on the open connections of a namespace.
+ * Work that a leader does in the background. The function is called once per term, and returns what to run for the term
+ * and for each connection. `scopesIn` returns the job's scopes on the open connections of a namespace.
  */
 export type Job = (
   deps: JobDeps,
@@ -19,13 +22,16 @@ export type Job = (
 ) => (Work & { readonly onConnection?: (scope: JobScope) => ConnectionWork | undefined }) | undefined;
 
 export interface Work {
-  /** One pass; never two at once. If it resolves to a number, the next comes after so many milliseconds. */
+  /**
+   * Runs one pass; passes never overlap. If it resolves to a number, that is the delay in milliseconds until the next
+   * pass.
+   */
   readonly run?: () => Promise<number | undefined> | Promise<void> | undefined;
-  /** The time between two passes. Absent: passes come when they are asked for, and a second after one that failed. */
+  /** The interval between passes. If absent, a pass runs only on request, or one second after a pass that failed. */
   readonly everyMs?: number;
-  /** Default: the first pass waits like the others. */
+  /** Whether the first pass runs immediately. Default: it waits like the others. */
   readonly startsAtOnce?: boolean;
-  /** What the log says when a pass fails. Absent: none is expected to, so it is logged as an error. */
+  /** What to log when a pass fails. If absent, no failure is expected, so one is logged as an error. */
   readonly failure?: Failure;
   /** Called at the end, once no pass is under way. */
   readonly close?: () => unknown;
@@ -36,26 +42,26 @@ export interface ConnectionWork extends Work {
   readonly see?: (change: DepthChange) => void;
 }
 
-/** A line of the log. It gets the error, and the name of the connection. */
+/** The log entry for a failure. The error and the name of the connection are added to it. */
 export interface Failure {
   readonly message: string;
-  /** Default: debug, because a server that is away shows in the conditions of its TaskQueues. */
+  /** Default: debug, because an unreachable server is already reported in the conditions of its TaskQueues. */
   readonly level?: 'warn' | 'error';
   readonly about?: object;
 }
 
-/** One job on one open connection. A connection that is opened anew has new scopes. */
+/** One job on one open connection. A connection that is reopened gets new scopes. */
 export interface JobScope {
   readonly connection: OpenConnection;
   /** Whether the connection has closed, or the term is over. */
   readonly hasEnded: () => boolean;
   /** The TaskQueues of the connection. */
   readonly queues: () => readonly TaskQueue[];
-  /** Whether its servers take writes. While they do not, no worker can report that it lives. */
+  /** Whether the connection's servers accept writes. While they do not, no worker can renew its lease. */
   readonly takesWrites: () => boolean;
-  /** Has the next pass come after this time at the latest. */
+  /** Schedules the next pass to run after this delay at the latest. */
   readonly runWithin: (delayMs: number) => void;
-  /** Shows controllers what the job has found, until the connection closes. */
+  /** Publishes a finding of the job to the controllers. It is cleared when the connection closes. */
   readonly note: <T>(board: Noting<T>, found: T | undefined) => void;
   /** Runs an action and logs its failure. Does nothing while an action with the same `key` is under way. */
   readonly attempt: (failure: Failure & { readonly key?: string }, action: () => Promise<unknown>) => Promise<void>;

@@ -26,7 +26,10 @@ import { trimRecords } from './trim-records.ts';
 import { unregisterLostDataApi } from './unreachable-data-api.ts';
 import { watchRedisMemory } from './watch-redis-memory.ts';
 
-/** Everything that a leader does in the background. The jobs see each reading in this order, and before the controllers. */
+/**
+ * All background jobs that the leading operator runs. They receive each reading of queue depths in this order, and
+ * before the controllers do.
+ */
 export const jobs = {
   readDepths,
   keepEngine,

@@ -1,12 +1,12 @@
+// Background job that copies the reason why a worker's container died, such as an OOM kill, from the pod's status to
+// Redis. The worker that finally fails the task reads it there. Only the kubelet knows the reason, and it is lost with
+// the pod.
 import { EndedContainers } from '../observed/ended-containers.ts';
 import type { Job, JobScope } from './job.ts';
 
-/**
- * Writes down why workers died, where the worker that gives up their task can read it. Only the kubelet knows, and it
- * forgets with the pod.
- */
+/** Watches for ended containers, and writes their causes to every connection of the pod's namespace. */
 export const keepDeathCauses: Job = (deps, scopesIn) => {
-  // The UIDs of the pods whose news a connection does not have yet.
+  // For each connection, the UIDs of the pods whose container deaths have not been written yet.
   const unwritten = new WeakMap<JobScope, Set<string>>();
   const ended = new EndedContainers(deps.reflectors.pods, (podUid, namespace) => {
     for (const scope of scopesIn(namespace)) {

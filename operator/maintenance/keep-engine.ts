@@ -1,8 +1,8 @@
 import type { Job } from './job.ts';
 
 /**
- * Tells the engine of a connection how many messages wait. It also tries again to open an engine that could not be opened,
- * although no Workflow asks for it: a run may be left whose Workflow has ended or was deleted.
+ * Background job that passes each reading of queue depths to the connection's engine. It also retries opening an engine
+ * that could not be opened, even if no Workflow needs it: a run may remain whose Workflow has ended or was deleted.
  */
 export const keepEngine: Job = ({ engines }) => ({
   onConnection: ({ connection }) => ({

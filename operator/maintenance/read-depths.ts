@@ -1,3 +1,5 @@
+// Background job that polls the depths of each connection's queues and publishes them to `Depths`, where autoscaling,
+// status and the other jobs read them. Idle connections are polled more cheaply and less often.
 import { defined } from '#core/base/defined.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
@@ -6,12 +8,17 @@ import { hasNewUnsorted } from '../depths/keyed-queues.ts';
 import { wireNamesOf } from '../observed/routed-queue.ts';
 import type { Job, JobDeps } from './job.ts';
 
-/** With more connections than this, idle ones are read less often, but at least every second. */
+/** With more connections than this, idle ones are polled less often, but at least once a second. */
 const freeConnections = 10;
-/** The same for an idle connection with more queues than this. A reading costs time for each of them. */
+/**
+ * An idle connection with more queues than this is also polled less often, because a reading costs time for each queue.
+ */
 const freeQueues = 250;
 const idleAfterMs = 5_000;
-/** By then `tendLines` has sorted the first messages, for which a pool at zero needs a pod. */
+/**
+ * Delay until the next reading after new messages arrive in a keyed queue. By then `tendLines` has sorted the first of
+ * them, for which a pool at zero needs a pod.
+ */
 const sortedAfterMs = 25;
 /** The longest time between two readings: a second, with slack for late timers. */
 const maxReadingAgeMs = 1_100;
@@ -43,7 +50,8 @@ export const readDepths: Job = (deps) => {
           note(depths, reading);
           if (hasNewUnsorted(before, reading)) return sortedAfterMs;
         } catch (err) {
-          // The connection registry replaces a broken connection. A refusal, for lack of memory or rights, may pass.
+          // The connection registry replaces a broken connection. A refusal for lack of memory or permissions may be
+          // temporary.
           log.debug({ ...ref, err }, 'the depth of queues could not be read');
           note(depths, undefined);
         }
@@ -57,7 +65,9 @@ export const readDepths: Job = (deps) => {
   };
 };
 
-/** Whether the latest reading has the same queues and no task in them, and neither the engine nor the broker has one now. */
+/**
+ * Whether the latest reading shows all current queues as empty, and neither the engine nor the broker has a task now.
+ */
 async function isStillEmpty({ ref, broker }: OpenConnection, deps: JobDeps): Promise<boolean> {
   const reading = deps.depths.get(ref);
   if (broker.hasMessages === undefined || reading?.taken?.length !== 0) return false;
@@ -71,7 +81,8 @@ async function isStillEmpty({ ref, broker }: OpenConnection, deps: JobDeps): Pro
 async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthReading> {
   const { reflectors, depths, engines, objectless, timers, telemetry, ports } = deps;
   const { ref } = connection;
-  // The engine is asked before the broker. A task that is sent in between is counted twice instead of not at all.
+  // The engine is read before the broker, so a task that is published in between is counted twice instead of not at
+  // all.
   const [held, scheduled] = objectless.isLoaded(ref) ? [engines.held(ref), engines.scheduled(ref)] : [];
   const podUids = reflectors.pods.group(ref.namespace).flatMap(({ metadata }) => metadata.uid ?? []);
   const begunAtMs = timers.nowMs();

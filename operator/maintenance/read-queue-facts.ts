@@ -1,15 +1,17 @@
+// Background job that polls the settings and statistics of queues from brokers that provide them (RabbitMQ), for the
+// status of TaskQueues.
 import { errorText } from '#core/base/error-text.ts';
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
 import { inFlightOf, type DepthReading } from '../depths/depth-reading.ts';
 import { wireNamesOf } from '../observed/routed-queue.ts';
 import type { Job } from './job.ts';
 
-/** Settings of queues change seldom, and nobody's work waits for them. */
+/** Queue settings rarely change, and no work waits for them. */
 const everyMs = 10_000;
-/** While a queue is missing that the operator is about to make. */
+/** The interval while a queue is missing that the operator is about to create. */
 const soonMs = 1_000;
 
-/** Asks a broker that has `readQueueFacts`, now and then. */
+/** Does nothing on a connection whose broker has no `readQueueFacts`. */
 export const readQueueFacts: Job = ({ reflectors, depths, brokerFacts }) => ({
   onConnection: ({ connection: { ref, broker }, note }) => {
     const { readQueueFacts: read } = broker;

@@ -1,11 +1,13 @@
+// Background job that rescues stuck priority messages. Celery keeps each priority level of a Redis queue in a separate
+// list, and a message in a list that the workers do not read would never run.
 import { unservedTaskQueues } from '../observed/unserved-queues.ts';
 import type { Job } from './job.ts';
 
 const message = 'messages could not be moved to where Celery workers take them';
 
 /**
- * Moves messages with a priority to the Redis lists that the queue's Celery workers read, if no worker takes them. They
- * may have been sent before the workers started, or before the connection named their lists.
+ * If a queue is stalled, moves its priority messages to the lists that its Celery workers read. The messages may have
+ * been sent before the workers started, or before the connection named their lists.
  */
 export const readdressStalled: Job = ({ stalled, reflectors, log }) => ({
   onConnection: ({ connection: { broker, ref }, attempt }) => ({

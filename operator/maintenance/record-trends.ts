@@ -1,3 +1,5 @@
+// Background job that samples the numbers in the status of each TaskQueue and WorkerPool, and stores one point per
+// minute in Redis for the dashboard's charts.
 import {
   poolMeasures,
   queueMeasures,
@@ -15,10 +17,7 @@ import type { Job, JobDeps, JobScope } from './job.ts';
 /** The samples of one minute, by the UIDs of the objects. */
 type Gathered = Map<string, { readonly measures: readonly Measure[]; readonly samples: Sample[] }>;
 
-/**
- * Keeps the numbers in the status of each queue and pool, one point a minute. Nothing is kept for a connection that does
- * not work, so its charts have a gap.
- */
+/** Nothing is stored while a connection does not work, so its charts have a gap. */
 export const recordTrends: Job = (deps) => ({
   onConnection: (scope) => {
     const trends = new TrendStore(scope.connection);

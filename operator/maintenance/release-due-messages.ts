@@ -1,3 +1,5 @@
+// Background job that moves messages whose countdown or eta has passed from the schedule in Redis to their queues.
+// Workers do this too, but a pool at zero has none, and only scales up for messages that are in the queue.
 import { wireNameOf } from '../observed/routed-queue.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
 
@@ -7,8 +9,7 @@ const failures = {
 } as const;
 
 /**
- * Keeps the schedule of a connection while no worker runs: due messages go to their queues, where they are demand.
- * A queue whose TaskQueue is deleted gets all its messages back.
+ * Also turns each queue's schedule on or off. A queue whose TaskQueue is deleted gets all its scheduled messages back.
  */
 export const releaseDueMessages: Job = (deps) => ({
   onConnection: (scope) => {
@@ -27,7 +28,7 @@ export const releaseDueMessages: Job = (deps) => ({
   },
 });
 
-/** Turns the schedule of each queue on or off, as its TaskQueue says. */
+/** Turns the schedule of each queue on or off, as its TaskQueue specifies. */
 async function turn(off: ReadonlySet<string>, scope: JobScope, { remembered, depths }: JobDeps): Promise<void> {
   const { broker, ref } = scope.connection;
   const [{ queues: known, retired }, queues] = [remembered.of(ref), scope.queues()];
@@ -43,10 +44,10 @@ async function turn(off: ReadonlySet<string>, scope: JobScope, { remembered, dep
       if (isOn === off.has(queue)) await broker.schedule.turn(queue, isOn);
       continue;
     }
-    // Only once: a TaskQueue of another connection to the same Redis may want it on.
+    // Turn it off only once: a TaskQueue of another connection to the same Redis may need it on.
     if (!retired.has(queue)) await broker.schedule.turn(queue, false);
     retired.add(queue);
-    // Its connection has to stay open until `tendLines` has returned the parked messages.
+    // The queue's connection must stay open until `tendLines` has moved the parked messages back.
     if (depths.get(ref)?.linedQueues?.has(queue) === true) continue;
     if ((await broker.contentsOf(queue).waiting.countScheduled()) > 0) continue;
     known.delete(queue);

@@ -1,9 +1,11 @@
+// Background job that saves the names of each connection's queues in a ConfigMap, so that the next leader can clean up
+// after a TaskQueue that was deleted while no operator ran. See `RememberedQueues`.
 import type { Job } from './job.ts';
 import { placeOf } from './remembered-queues.ts';
 
 const AFTER_FAILURE_MS = 10_000;
 
-/** Keeps the names of the queues in a ConfigMap, for the next operator. */
+/** Synchronizes the ConfigMap every second, and backs off after a failure. */
 export const rememberQueues: Job = (deps) => {
   const { remembered, share, config, log, term } = deps;
   const message = `the names of queues could not be kept in ConfigMap ${placeOf(config).name}, so a TaskQueue that is deleted while no operator runs may leave scheduled or parked messages in Redis; trying again`;

@@ -1,3 +1,6 @@
+// Tracks which queues may still have scheduled or parked messages in Redis, and persists their names in a ConfigMap.
+// The operator may not list Secrets, so without this it could not find a connection whose last TaskQueue was deleted
+// while no operator ran.
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject, ObjectName } from '#io/kube/object.ts';
@@ -11,7 +14,7 @@ import { queuesOf, wireNameOf } from '../observed/routed-queue.ts';
 import type { Share } from '../shares/share.ts';
 
 interface ConfigMap extends KubeObject {
-  /** `<namespace>_<connection>` → the wire names of its queues, one a line. */
+  /** Maps `<namespace>_<connection>` to the wire names of its queues, one per line. */
   readonly data?: Readonly<Record<string, string>>;
 }
 
@@ -27,22 +30,21 @@ export interface RememberingParts {
 
 interface Remembered {
   readonly ref: ConnectionRef;
-  /** Wire names. Their user removes a queue that has no TaskQueue and no messages. */
+  /** Wire names. The caller removes a queue once it has no TaskQueue and no messages. */
   readonly queues: Set<string>;
-  /** Those of them whose schedule this term has turned off for lack of a TaskQueue. */
+  /** The queues whose schedule was turned off in this term because they have no TaskQueue. */
   readonly retired: Set<string>;
 }
 
 /**
- * The queues whose schedule may have messages, by connection: those that have a TaskQueue, and those that had one until
- * their schedule and their lines are empty. The operator may not list Secrets, so without this it would not find a connection whose last
- * TaskQueue was deleted while no operator ran.
+ * The queues of each connection that have a TaskQueue, and those that had one, until their schedule and their per-key
+ * queues are empty.
  */
 export class RememberedQueues {
   readonly #entries = new Map<string, Remembered>();
   /** The namespaces that the term has gained since it read the ConfigMap. */
   readonly #gained = new Set<string>();
-  /** Our part of the ConfigMap. Undefined before the first reading, and empty while it is not known. */
+  /** This operator's part of the ConfigMap. Undefined before the first read, and empty while it is unknown. */
   #stored: string | undefined;
 
   of(ref: ConnectionRef): Remembered {
@@ -56,14 +58,17 @@ export class RememberedQueues {
   }
 
   /**
-   * Takes over what earlier operators stored in the ConfigMap, and stores what has changed. All operators use one
-   * ConfigMap, and each changes only the keys of its own namespaces.
+   * Loads what earlier operators stored in the ConfigMap, and stores what has changed. All operators use one ConfigMap,
+   * and each changes only the keys of its own namespaces.
    */
   async keep(parts: RememberingParts, signal: AbortSignal): Promise<void> {
     if (this.#gained.size > 0 || textOf(this.#look(parts)) !== this.#stored) await this.#agree(parts, signal);
   }
 
-  /** Reads the ConfigMap, and writes it if our part differs. The next look tries again if another operator wrote first. */
+  /**
+   * Reads the ConfigMap, and writes it if this operator's part differs. If another operator wrote first, the next call
+   * tries again.
+   */
   async #agree(parts: RememberingParts, signal: AbortSignal): Promise<void> {
     const known = await readObject<ConfigMap>(parts.client, resources.configMaps, placeOf(parts.config));
     if (signal.aborted) return;
@@ -75,7 +80,7 @@ export class RememberedQueues {
     if (textOf(rows) === textOf(stored) || (await isStored(parts, known, rows))) this.#stored = textOf(own);
   }
 
-  /** Takes over the rows of the namespaces that this term has not read yet. */
+  /** Loads the rows of the namespaces that this term has not read yet. */
   #load(rows: Rows, { share, config }: RememberingParts): void {
     const isFirst = this.#stored === undefined;
     for (const [key, lines] of rows) {
@@ -88,7 +93,7 @@ export class RememberedQueues {
     this.#gained.clear();
   }
 
-  /** Adds the present TaskQueues, keeps the connections without one open, and returns what is to be stored. */
+  /** Adds the current TaskQueues, keeps connections without a TaskQueue open, and returns the rows to store. */
   #look({ reflectors, connections, config, share }: RememberingParts): Rows {
     for (const queue of reflectors.taskQueues.list()) {
       const { namespace } = queue.metadata;
@@ -96,7 +101,7 @@ export class RememberedQueues {
     }
     for (const { ref, queues } of this.#entries.values()) {
       if (queues.size === 0 || !isWatched(ref.namespace, config) || queuesOf(reflectors, ref).length > 0) continue;
-      // Without its Secret nobody can reach the schedule.
+      // Without the connection's Secret, nobody can reach the schedule.
       if (failureOf(connections.get(ref))?.reason === 'ConnectionNotFound') queues.clear();
     }
     return [...this.#entries.values()]

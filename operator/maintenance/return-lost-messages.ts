@@ -1,3 +1,5 @@
+// Background job that requeues the in-flight messages of dead workers, so that other workers run their tasks. It acts
+// on pod events, and on readings that show messages held by a worker with no pod and no lease.
 import { defined } from '#core/base/defined.ts';
 import { keyRulesOf } from '#core/resources/key-rules-of.ts';
 import type { WorkerEnd } from '#io/brokers/broker.ts';
@@ -10,30 +12,33 @@ import type { ConnectionWork, Job, JobDeps, JobScope } from './job.ts';
 interface GonePod {
   readonly uid: string;
   readonly end: WorkerEnd;
-  /** The number of the dead worker, if its pod lives on: only this worker and earlier ones of the pod are gone. */
+  /** The incarnation of the dead worker, if its pod lives on. Only this incarnation and earlier ones are dead. */
   readonly upTo?: number | undefined;
 }
 
-/** How long a pod that the cluster does not know may take to appear: the watch may not have reported it yet. */
+/** How long to wait for an unknown pod to appear, because the watch may not have reported it yet. */
 const unknownForMs = 3_000;
-/** A kubelet lets the containers of a pod that was deleted with force live for two seconds after it has noticed that. */
+/**
+ * How long a worker may outlive its pod. The kubelet lets the containers of a force-deleted pod run for two seconds
+ * after it notices the deletion.
+ */
 const outlivesPodMs = 4_000;
-/** How many ends of pods are remembered. Fewer pods than this go while a broker is away. */
+/** Maximum number of pod terminations that are remembered. Fewer pods than this end during a broker outage. */
 const mostEnds = 10_000;
 
 /**
- * Returns the messages of dead workers to their queues. A pod is gone when it was deleted, or when its containers have
- * ended for good.
+ * A pod is dead when it was deleted, or when its containers have ended for good.
  *
- * Pods may also go while no operator watches. So a pod counts as gone if it has claimed messages, the cluster does not
- * know it, and its worker no longer renews its lease. The same holds for a worker whose container waits to be
- * restarted: after some crashes that takes minutes, and other workers can run its tasks.
+ * Pods may also end while no operator watches. So a pod also counts as dead if it holds messages, the cluster does not
+ * know it, and its worker no longer renews its lease. The same applies to a worker whose container waits to be
+ * restarted: after a few crashes that takes minutes, and other workers can run its tasks.
  *
- * Arpeggio's own worker returns what an earlier process of its pod held. A Celery worker does not know how, so its
- * messages go back here as soon as its container has started again.
+ * Arpeggio's own worker requeues what an earlier process of its pod held. A Celery worker cannot, so its messages are
+ * requeued here as soon as its container has restarted.
  */
 export const returnLostMessages: Job = (deps, scopesIn) => {
-  // How pods ended that the cluster no longer shows, the latest last. The broker may have been away at that time.
+  // How the pods that the cluster no longer lists have ended, oldest first. The broker may have been unreachable at the
+  // time.
   const ends = new Map<string, WorkerEnd>();
   const waits = new Set<() => void>();
   const retireWhenSafe = (pod: Pod, gone: GonePod, scope: JobScope): void => {
@@ -50,7 +55,7 @@ export const returnLostMessages: Job = (deps, scopesIn) => {
     const gone = { uid: pod.metadata.uid, end: workerEndOf(pod) };
     const [oldest] = ends.set(gone.uid, gone.end).keys();
     if (ends.size > mostEnds && oldest !== undefined) ends.delete(oldest);
-    // A pod serves one connection of its namespace. Which one is no longer known, so all of them are asked; there are few.
+    // A pod serves one connection of its namespace. Which one is no longer known, so all are tried; there are few.
     for (const scope of scopesIn(pod.metadata.namespace ?? '')) retireWhenSafe(pod, gone, scope);
   });
   const close = (): void => {
@@ -70,7 +75,7 @@ function watchHolders(ends: ReadonlyMap<string, WorkerEnd>, scope: JobScope, dep
     unknownSinceMs.delete(incarnation);
     if (mayWork(pod)) return;
     if (nowMs - sinceMs <= unknownForMs) return void unknownSinceMs.set(incarnation, sinceMs);
-    // If nobody saw how a pod ended, its worker counts as `Died`: a task may be the reason.
+    // If nobody saw how a pod ended, its worker counts as `Died`, because a task may have caused it.
     const end = pod === undefined ? (ends.get(uid) ?? 'Died') : workerEndOf(pod);
     const upTo = pod === undefined || isEndedPod(pod) ? undefined : Number(incarnation.slice(uid.length + 1));
     // A worker that renews its lease is alive even if its pod cannot be seen, for example outside the cluster.
@@ -80,7 +85,7 @@ function watchHolders(ends: ReadonlyMap<string, WorkerEnd>, scope: JobScope, dep
   };
   return {
     see: ({ reading }) => {
-      // While a broker refuses writes, leases run out. Live workers need a moment afterwards to renew them.
+      // While a broker refuses writes, leases expire. Live workers need a moment afterwards to renew them.
       const taken = (scope.takesWrites() ? reading?.taken : undefined) ?? [];
       const holders = new Set(taken.map(({ podUid, incarnation }) => `${podUid}.${String(incarnation)}`));
       for (const known of unknownSinceMs.keys()) if (!holders.has(known)) unknownSinceMs.delete(known);
@@ -91,7 +96,7 @@ function watchHolders(ends: ReadonlyMap<string, WorkerEnd>, scope: JobScope, dep
   };
 }
 
-/** After a failure the next readings find the messages that are left. */
+/** Requeues the messages of a dead worker. After a failure, later readings find the remaining messages. */
 function retire({ uid, end, upTo }: GonePod, { connection, attempt }: JobScope, deps: JobDeps): Promise<void> {
   const message = 'could not return the tasks of a worker that is gone; trying again';
   return attempt({ key: uid, level: 'warn', message, about: { podUid: uid } }, async () => {
@@ -102,7 +107,7 @@ function retire({ uid, end, upTo }: GonePod, { connection, attempt }: JobScope, 
   });
 }
 
-/** Whether the worker of a pod that is gone may still run a task that must not run twice at once. */
+/** Whether the worker of a deleted pod may still be running a task that must not run twice concurrently. */
 function mayBreakMutex(pod: Pod, scope: JobScope): boolean {
   const wasRunning = !isEndedPod(pod) && workerOf(pod)?.state?.running !== undefined;
   return wasRunning && scope.queues().some(({ spec }) => keyRulesOf(spec) !== undefined);

@@ -1,3 +1,5 @@
+// The scheduler of the leader's background jobs. It starts an instance of each job when a connection opens, runs it on
+// its timer and on each reading of queue depths, and stops it when the connection closes or the term ends.
 import { DueTimer } from '#io/brokers/due-timer.ts';
 import type { Noting } from '../connections/connection-board.ts';
 import {
@@ -23,11 +25,11 @@ interface Instance {
   readonly timer: DueTimer;
 }
 
-/** What runs on one open connection. */
+/** The job instances of one open connection. */
 interface Served {
   readonly connection: OpenConnection;
   readonly instances: Instance[];
-  /** Those on which its jobs have noted something. */
+  /** The sinks in which these jobs have recorded findings. They are cleared when the connection closes. */
   readonly boards: Set<Noting<never>>;
 }
 
@@ -61,7 +63,7 @@ class JobRunner {
     }
     term.addEventListener('abort', () => {
       for (const stop of stops) stop();
-      // The boards stay as they are, for controllers that are in the middle of a pass.
+      // The findings are not cleared, because controllers may be in the middle of a reconciliation.
       for (const { instances } of this.#served.values()) instances.forEach(end);
       this.#served.clear();
     });
@@ -124,7 +126,10 @@ class JobRunner {
     };
   }
 
-  /** First passes keep the rhythm of the term. So a connection that is opened anew again and again still gets its turn. */
+  /**
+   * Schedules the first pass. It is aligned with the start of the term, so that jobs also run on a connection that
+   * keeps being reopened.
+   */
   #begin({ everyMs, startsAtOnce }: Work, timer: DueTimer): void {
     if (startsAtOnce === true) timer.now();
     else if (everyMs !== undefined) timer.within(everyMs - ((this.#deps.timers.nowMs() - this.#begunAtMs) % everyMs));
@@ -134,7 +139,7 @@ class JobRunner {
     const onError = (error: unknown): void => this.#log(workOf().failure ?? unexpected(job), ref, error);
     const release = async (): Promise<number> => {
       const { run, everyMs } = workOf();
-      // The registry closes a connection for which nobody asks, and tells no listener of it.
+      // Marks the connection as used. The registry closes an unused connection without notifying its listeners.
       if (ref !== undefined) this.#deps.connections.get(ref);
       try {
         return (await run?.()) ?? everyMs ?? Infinity;
@@ -147,7 +152,7 @@ class JobRunner {
     return new DueTimer({ timers: this.#deps.timers, release, onError });
   }
 
-  /** A job that falls over does not keep the others from their work. */
+  /** Catches and logs an exception, so that one failing job does not stop the others. */
   #guarded(job: string, ref: ConnectionRef, action: () => void): void {
     try {
       action();

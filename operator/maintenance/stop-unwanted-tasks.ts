@@ -1,3 +1,5 @@
+// Background job that stops the running tasks of a namespace that is being deleted, so that its worker pods do not
+// delay the deletion by finishing work that nobody needs.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import { namespaceDeletedAt } from '../observed/going-namespace.ts';
@@ -6,16 +8,15 @@ import { isEndedPod } from '../observed/pod-facts.ts';
 import { podUidGroup } from '../observed/reflectors.ts';
 import type { Job, JobDeps } from './job.ts';
 
-/** How often to ask for the namespace while its pods are being deleted. */
+/** How often the namespace is read while its pods are being deleted. */
 const lookEveryMs = 5_000;
 
 /**
- * Notices that a namespace is being deleted while tasks run there. Kubernetes deletes the pods first and waits for them
- * before it deletes any Workflow. The pods would therefore finish their tasks, for up to `drainTimeout`, although
- * nobody needs the results.
+ * Kubernetes deletes a namespace's pods first, and waits for them before it deletes any Workflow. Without this job the
+ * pods would finish their tasks, for up to `drainTimeout`.
  *
- * The engine cancels the runs. This job repeats the request to stop to workers that missed it. Messages of other
- * clients go back to their queues.
+ * The engine cancels the runs. This job repeats the stop request to workers that missed it. Messages of other clients
+ * are requeued.
  */
 export const stopUnwantedTasks: Job = (deps) => ({
   onConnection: ({ connection, attempt }) => {
@@ -51,7 +52,10 @@ async function stop({ ref, broker }: OpenConnection, podUids: readonly string[],
   await Promise.all(podUids.map(stopIn));
 }
 
-/** Leaves out tasks of other namespaces: namespaces that share a Redis may run one another's tasks. */
+/**
+ * Selects the tasks to revoke. Tasks of other namespaces are left out, because namespaces that share a Redis may run
+ * one another's tasks.
+ */
 async function unwantedOf(
   namespace: string,
   ids: readonly string[],

@@ -1,9 +1,14 @@
+// Background job that persists Celery's revoke broadcasts in Redis. Celery workers keep revokes only in memory, so a
+// pool at zero would miss them and run the task later.
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { QueueActivity } from '#io/brokers/schedule.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import type { Job } from './job.ts';
 
-/** When to expire revokes again. While none is stored, only a revoke that was sent to single workers can go unnoticed. */
+/**
+ * The delay until the next expiry pass, by the outcome of the last one. While no revoke is stored, only one that was
+ * sent to individual workers can go unnoticed.
+ */
 const expireAgainMs = { Unfinished: 0, Done: 2_000, NoneLeft: 60_000 } as const;
 
 const failures = {
@@ -12,8 +17,8 @@ const failures = {
 } as const;
 
 /**
- * Stores each revoke that is broadcast to the workers, because a pool at zero has no worker to remember it. Removes the
- * revokes whose messages have been discarded, so that their ids can be used again.
+ * Stores each revoke that is broadcast to the workers. Removes the revokes whose messages have been discarded, so that
+ * their ids can be used again.
  */
 export const storeRevokes: Job = ({ nowMs }) => ({
   onConnection: ({ connection, attempt }) => {

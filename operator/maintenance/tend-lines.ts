@@ -1,3 +1,6 @@
+// Background job that maintains keyed queues (`perKey` or `unique`). It sorts new messages into per-key queues, so that
+// this needs no worker and a pool can be at zero. When the rules or the TaskQueue are removed, it moves the parked
+// messages back to the plain queue.
 import { failureOf } from '../connections/connection-state.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { keyedQueues } from '../depths/keyed-queues.ts';
@@ -5,14 +8,23 @@ import { namesakeGroup } from '../observed/object-groups.ts';
 import { isServedByPool } from '../observed/unserved-queues.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
 
-/** Places of dead workers are freed so often, and a RabbitMQ goes on parking. */
+/**
+ * The longest interval between two passes over a queue. Each pass frees the permits of dead workers and, with RabbitMQ,
+ * parks further messages.
+ */
 const EVERY_MS = 1_000;
-/** Workers keep a fast rate by themselves. The operator only has to see it in time to start a pod. */
+/**
+ * The shortest interval between two passes without remaining work. Workers sustain a fast rate limit by themselves; the
+ * operator only has to notice in time to start a pod.
+ */
 const SOONEST_MS = 100;
-/** Redis serves nobody else during a portion. So a pause as long as the portion follows, up to this. */
+/**
+ * Redis serves no other client while it sorts a batch. So each batch is followed by a pause of the same length, up to
+ * this limit.
+ */
 const LONGEST_PAUSE_MS = 10;
 const QUEUES_AT_ONCE = 8;
-/** After so many failures in a row, the TaskQueue says so. */
+/** After this many consecutive failures, the TaskQueue reports the problem. */
 const MANY_FAILURES = 5;
 
 const failures = {
@@ -20,10 +32,7 @@ const failures = {
   dropRules: { message: 'the rules of a queue without a TaskQueue could not be removed; trying again', key: 'rules' },
 } as const;
 
-/**
- * Sorts the messages of queues with `perKey` or `unique`, so that this takes no worker and a pool may be at zero. When
- * the rules or the TaskQueue are gone, it returns the messages to their queue.
- */
+/** Maintains the keyed queues of each connection, and removes the rules that no TaskQueue needs any more. */
 export const tendLines: Job = (deps) => ({
   onConnection: (scope) => {
     const tender = new LinesTender(scope, deps);
@@ -41,7 +50,7 @@ export const tendLines: Job = (deps) => ({
 });
 
 /**
- * Whether a queue has rules by key that no TaskQueue wants. Nobody else removes them if it was the last TaskQueue of its
+ * Whether a queue has key rules that no TaskQueue needs. Nobody else removes them if it was the last TaskQueue of its
  * connection and was deleted while no operator ran, or if it has moved to another connection.
  */
 function isLeft(queue: string, reading: DepthReading, { connection }: JobScope, deps: JobDeps): boolean {
@@ -50,7 +59,7 @@ function isLeft(queue: string, reading: DepthReading, { connection }: JobScope, 
   return namesakes.every(({ metadata: { namespace }, spec }) => {
     const state = deps.connections.get({ namespace, name: spec.connection });
     if (state.state === 'Ready') return state.connection.rulesPlace !== connection.rulesPlace;
-    // A connection that does not work at the moment may lead here, and its workers go by the rules.
+    // A connection that is down at the moment may point to the same Redis, and its workers obey the rules.
     return failureOf(state)?.reason === 'ConnectionNotFound';
   });
 }
@@ -58,7 +67,7 @@ function isLeft(queue: string, reading: DepthReading, { connection }: JobScope, 
 interface Tended {
   dueAtMs: number;
   hasWorkLeft: boolean;
-  /** Since the last success. */
+  /** The number of failures since the last success. */
   failed: number;
 }
 
@@ -74,7 +83,7 @@ class LinesTender {
   see(reading: DepthReading): void {
     const wanted = this.#wantedIn(reading);
     for (const [queue, { hasWorkLeft }] of this.#queues) {
-      // The last messages may have left the lines, and still be on their way to RabbitMQ.
+      // The last messages may have left the per-key queues and still be on their way to RabbitMQ.
       const isReturning = hasWorkLeft && !keyedQueues(reading).has(queue);
       if (!wanted.has(queue) && !isReturning) this.#queues.delete(queue);
     }
@@ -92,7 +101,10 @@ class LinesTender {
     return this.#nextInMs();
   }
 
-  /** Users' own Celery workers would lose their messages to the lines, so only queues of WorkerPools are sorted. */
+  /**
+   * The queues that need maintenance. Only queues served by WorkerPools are sorted, because users' own Celery workers
+   * cannot read per-key queues and would lose their messages to them.
+   */
   #wantedIn(reading: DepthReading): ReadonlySet<string> {
     const [{ ref }, keyed] = [this.#scope.connection, keyedQueues(reading)];
     return new Set([

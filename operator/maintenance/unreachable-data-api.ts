@@ -1,3 +1,5 @@
+// Background job that deletes the APIService of Arpeggio's data API while the API server cannot reach it. An
+// unreachable aggregated API blocks the deletion of all namespaces, and makes kubectl print errors on every command.
 import { dataApiRegistration } from '#core/resources/queue-contents/data-api-group.ts';
 import { unreachableSince, type ApiService } from '#io/kube/api-service.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -5,26 +7,22 @@ import { collectionPath, resources } from '#io/kube/resource.ts';
 import { readClusterObject } from '#io/kube/verbs.ts';
 import type { Job, JobDeps } from './job.ts';
 
-/** How long the data API may be away: a pod is replaced meanwhile. */
+/** How long the data API may be unreachable. This is enough time to replace a pod. */
 const AWAY_MS = 30_000;
 
-/**
- * Watches over the registration of the data API. While an API server knows of an API that it
- * cannot reach, Kubernetes deletes no namespace, and kubectl complains at every command. So the registration of a data API
- * that is away is removed. The data API registers again when it is back.
- */
+/** Checks the registration periodically. The data API registers itself again when it is back. */
 export const unregisterLostDataApi: Job = (deps) => ({
   everyMs: 15_000,
   failure: { message: 'no look at the data API was possible' },
   run: async () => {
     await removeUnreachable(deps, AWAY_MS).catch((error: unknown) => {
-      // An installation without the data API does not give the operator the right to look.
+      // An installation without the data API does not permit the operator to read the APIService.
       if (!isKubeError(error, 'Forbidden')) throw error;
     });
   },
 });
 
-/** Removes the registration if the API server could not reach the data API for so long. Resolves to whether it did. */
+/** Removes the registration if the data API has been unreachable for `graceMs`. Resolves to whether it did. */
 export async function removeUnreachable(
   { client, log, nowMs }: Pick<JobDeps, 'client' | 'log' | 'nowMs'>,
   awayMs: number,

@@ -1,3 +1,5 @@
+// Background job that polls the memory use of each connection's Redis servers, for metrics and for the
+// RedisMemoryAvailable condition of TaskQueues.
 import type { Redis } from 'ioredis';
 import { serverText, type RedisAddress } from '#core/connection/redis-address.ts';
 import { isMemoryLow, nextMemoryState, type ServerMemory } from '#core/connection/redis-memory.ts';
@@ -9,8 +11,8 @@ import type { Job } from './job.ts';
 const POLL_INTERVAL_MS = 10_000;
 
 /**
- * Reads the memory of a connection's Redis servers. Metrics get every reading. The condition RedisMemoryAvailable
- * changes far less often, because each change is a status write for every TaskQueue of the connection.
+ * Metrics get every reading. The condition is updated far less often, because each change is a status write for every
+ * TaskQueue of the connection.
  */
 export const watchRedisMemory: Job = ({ depths, timers, ports: { readMemory }, redisMemory, redisMemoryVerdicts }) => ({
   onConnection: ({ connection, note }) => {

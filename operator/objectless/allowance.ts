@@ -1,4 +1,7 @@
-/** A token bucket. By default it bounds the Workflows that nobody has asked for, so that failures do not flood the API server. */
+/**
+ * A token bucket rate limiter. The defaults limit the Workflows that the operator creates unrequested for failed
+ * CanvasRuns, so that a burst of failures does not flood the API server.
+ */
 export class Allowance {
   readonly #burst: number;
   readonly #perSecond: number;
@@ -9,7 +12,7 @@ export class Allowance {
     [this.#burst, this.#perSecond, this.#left] = [burst, perSecond, burst];
   }
 
-  /** Returns whether one more may be made now. */
+  /** Takes a token. Returns false if none is available. */
   take(nowMs: number): boolean {
     this.#left = Math.min(this.#burst, this.#left + ((nowMs - (this.#atMs ?? nowMs)) / 1_000) * this.#perSecond);
     this.#atMs = nowMs;

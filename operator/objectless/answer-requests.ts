@@ -1,3 +1,5 @@
+// Applies users' requests to CanvasRuns (runs of sent canvases that have no Workflow object): cancel, retry, or promote
+// to a Workflow. The requests wait in Redis, where `ConnectionRuns` polls them.
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
 import type { Asked, ObjectlessStore } from '#io/objectless/objectless-store.ts';
@@ -15,7 +17,7 @@ interface Place extends Pick<ObjectlessOptions, 'client' | 'reflectors'> {
   readonly audit: RunAudit | undefined;
 }
 
-/** Does what users have asked of runs. Of several requests for one run, only the first is answered in one call. */
+/** Handles the pending requests. If one run has several, a call handles only the first. */
 export async function answerRequests(asked: readonly Asked[], place: Place): Promise<void> {
   const firsts = new Map(asked.toReversed().map((each) => [each.name, each]));
   const answers = await Promise.allSettled([...firsts.values()].map((each) => answer(each, place)));
@@ -25,7 +27,7 @@ export async function answerRequests(asked: readonly Asked[], place: Place): Pro
 async function answer({ name, request }: Asked, place: Place): Promise<void> {
   const { shelf, store, audit } = place;
   const wasLive = shelf.runs.has(name);
-  // The run takes the change along to the engine, and the next look answers the request.
+  // A takeover carries the change to the engine. The next poll marks the request as handled.
   const change = { Cancel: cancel, Workflow: promote, Retry: undefined }[request];
   if (!wasLive && (await audit?.takeOver(name, change)) === true) return;
   const ended = wasLive ? undefined : await store.read(name);
@@ -33,7 +35,8 @@ async function answer({ name, request }: Asked, place: Place): Promise<void> {
   let isDone = true;
   const changing = shelf.change(name, (live) => {
     const run = live ?? ended;
-    // A run that is getting its Workflow is changed there. One that has just left the shelf is looked for again.
+    // A run that is being promoted is changed through its Workflow. A run that has just left the live set is looked up
+    // again.
     isDone = run === undefined ? !wasLive : request === 'Workflow' || run.objectless.isWanted !== true;
     if (run === undefined || run.objectless.isWanted === true) return undefined;
     const is = live === undefined ? 'Restore' : 'Change';
@@ -44,7 +47,7 @@ async function answer({ name, request }: Asked, place: Place): Promise<void> {
   await Promise.all([changing, shelf.change(name, () => (isDone ? { is: 'Answer', name, request } : undefined))]);
 }
 
-/** The run has got its Workflow since it was asked. */
+/** Applies the request to the run's Workflow, if the run was promoted after the request was made. */
 async function passToWorkflow({ name, request }: Asked, { namespace, reflectors, client }: Place): Promise<void> {
   const workflow = reflectors.workflows.get(`${namespace}/${name}`);
   if (workflow?.status?.runUid === undefined || request === 'Workflow') return;

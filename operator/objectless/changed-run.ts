@@ -1,9 +1,14 @@
+// Pure functions that return an updated copy of a CanvasRun. A CanvasRun has the shape of a Workflow object but is
+// stored in Redis, so these functions do the versioning that the API server would do.
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { ObjectlessRequest } from '#io/objectless/run-queries.ts';
 import { isLive, settingsOf } from '../controllers/workflow/workflow-settings.ts';
 
-/** As for an object, each change raises `resourceVersion`, and a change of the spec raises `generation`. */
+/**
+ * As for a Kubernetes object, each change increments `resourceVersion`, and a change of the spec increments
+ * `generation`.
+ */
 function changed(run: ObjectlessRun, change: Partial<ObjectlessRun>): ObjectlessRun {
   const resourceVersion = String(Number(run.metadata.resourceVersion) + 1);
   const generation = run.metadata.generation + Number('spec' in change);
@@ -28,13 +33,16 @@ export function withWanted(run: ObjectlessRun, isWanted: boolean): ObjectlessRun
   return changed(run, { objectless: { ...run.objectless, isWanted } });
 }
 
-/** The API server has refused its Workflow. A quota may have room later, so a run that is owed one stays so. */
+/**
+ * Records that the API server refused the run's Workflow. A quota may have capacity later, so in that case a run that
+ * was promised a Workflow keeps the promise.
+ */
 export function withRefusal(run: ObjectlessRun, why: string): ObjectlessRun {
   const isOwed = run.objectless.isOwed === true && why.includes('exceeded quota');
   return changed(run, { objectless: { ...run.objectless, isWanted: false, isOwed } });
 }
 
-/** The change of the spec that does what was asked. Undefined if there is nothing to do. */
+/** The spec patch that carries out a cancel or retry request. Undefined if there is nothing to do. */
 export function askedSpec(workflow: Workflow, request: Exclude<ObjectlessRequest, 'Workflow'>): object | undefined {
   const { cancel, retryFailed } = settingsOf(workflow);
   if (request === 'Cancel') return isLive(workflow) && !cancel ? { cancel: true } : undefined;

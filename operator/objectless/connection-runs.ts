@@ -1,3 +1,6 @@
+// Manages the CanvasRuns of one connection: runs of sent canvases that are stored in Redis and have no Workflow object.
+// A polling loop loads them, handles users' requests, promotes runs to Workflows, audits worker-driven runs and trims
+// ended runs.
 import { errorText } from '#core/base/error-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
@@ -26,11 +29,14 @@ const looksBetweenSweeps = 120;
 
 export interface ConnectionListener extends Pick<AuditOptions, 'hasCapacity'> {
   readonly onChange: (change: Change<ObjectlessRun>) => void;
-  /** Called when the live runs were read for the first time, when the audit has begun, and when a search has ended. */
+  /**
+   * Called when the live runs have been read for the first time, when the audit has started, and when a search has
+   * ended.
+   */
   readonly onLoaded: () => void;
 }
 
-/** Looks after the runs without an object of one connection: requests, long runs, ends and bounds. */
+/** The polling loop and state of one connection's CanvasRuns. */
 export class ConnectionRuns {
   readonly ref: ConnectionRef;
   readonly tag: string;
@@ -40,7 +46,9 @@ export class ConnectionRuns {
   readonly #options: ObjectlessOptions;
   readonly #listener: ConnectionListener;
   readonly #grants: WorkflowGrants;
-  /** Long runs have their own, so that neither kind keeps the other from being seen. */
+  /**
+   * Rate-limits the promotion of failed runs. Long runs have a separate bucket, so that neither kind starves the other.
+   */
   readonly #failedAllowance = new Allowance();
   #connection: OpenConnection | undefined;
   #namespaceUid: string | undefined;
@@ -75,12 +83,12 @@ export class ConnectionRuns {
     return this.#isLoaded;
   }
 
-  /** Whether canvases may be taken. */
+  /** Whether everything is loaded that is needed to accept new canvases. */
   get isWhole(): boolean {
     return this.#isLoaded && (this.#driven !== undefined || !this.#takesCanvases());
   }
 
-  /** Undefined until the engine of the connection is open, and if that has no canvases. */
+  /** Undefined until the connection's engine is open, and if the connection has no canvases. */
   get audit(): RunAudit | undefined {
     return this.#driven?.audit;
   }
@@ -108,7 +116,7 @@ export class ConnectionRuns {
     void this.#look();
   }
 
-  /** Takes an ended run from the live shelf, unless it failed and may have a Workflow. */
+  /** Moves an ended run out of the live set. A failed run is promoted instead, if the rate limit allows. */
   async settle(name: string): Promise<void> {
     const { nowMs, timers } = this.#options;
     await this.shelf.change(name, (run) => {
@@ -157,7 +165,10 @@ export class ConnectionRuns {
     if (isNeeded && !this.#isClosed) this.#stop = this.#options.timers.after(ms, () => void this.#look());
   }
 
-  /** A connection that never had such a run costs nothing. One without a TaskQueue is closed without notice, and then fails. */
+  /**
+   * Whether the connection needs polling. One that never had a CanvasRun costs nothing. One without a TaskQueue is
+   * closed without notice, and its polls then fail.
+   */
   #isUsed(): boolean {
     const queues = queuesOf(this.#options.reflectors, this.ref);
     if (queues.length === 0 && this.#isFailing && this.#isLoaded && this.shelf.runs.size === 0) return false;
@@ -201,7 +212,7 @@ export class ConnectionRuns {
     await this.#grants.payEnded(owed, store, audit);
   }
 
-  /** Returns false while runs outside the engine may exist, and the audit cannot begin yet. */
+  /** Returns false while runs outside the engine may exist but the audit cannot start yet. */
   async #runAudit(store: ObjectlessStore): Promise<boolean> {
     if (!this.#hasRecords && !this.#hasReleased && !this.#takesCanvases()) return true;
     const audit = await this.#openAudit(store);
@@ -211,7 +222,7 @@ export class ConnectionRuns {
     return true;
   }
 
-  /** Undefined while the engine opens. */
+  /** Returns undefined while the engine is opening. */
   async #openAudit(store: ObjectlessStore): Promise<RunAudit | undefined> {
     const [connection, { engines, isLeading }] = [this.#connection, this.#options];
     const found = connection && store === this.shelf.store && isLeading() ? engines.get(connection) : undefined;
@@ -219,7 +230,7 @@ export class ConnectionRuns {
     if (this.#driven?.audit.scope.engine === found.engine) return this.#driven.audit;
     this.#closeAudit();
     const audit = new RunAudit({ ...this.#options, ...this.#listener, ...found, connection, store, shelf: this.shelf });
-    // No canvas may be taken before it is known which runs are owed a Workflow.
+    // No canvas may be accepted until it is known which runs were promised a Workflow.
     await audit.scan().catch((error: unknown) => {
       audit.close();
       throw error;
@@ -251,7 +262,10 @@ export class ConnectionRuns {
     while ((await store.trim(bounds)) === droppedAtOnce && !this.#isClosed);
   }
 
-  /** Deletes large canvases that have neither a run here nor a Workflow. A run leaves only after its Workflow has it. */
+  /**
+   * Deletes offloaded canvases that belong to neither a CanvasRun nor a Workflow. A promoted run is removed from the
+   * store only after its Workflow owns it, so it is always found in one of the two.
+   */
   async #sweepApart(store: ObjectlessStore): Promise<void> {
     const { workflows } = this.#options.reflectors;
     const left = new Set(await store.apartUids());

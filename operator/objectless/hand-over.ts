@@ -1,3 +1,5 @@
+// The two API server writes that promote a CanvasRun to a Workflow: create the object, then copy the run's status to
+// it. Both are idempotent. `HandOvers` decides when they run.
 import { plainLine } from '#core/base/plain-text.ts';
 import { objectlessAnnotation, objectlessOriginOf, type ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -17,11 +19,11 @@ export interface HandOverDeps {
 
 export type MadeWorkflow =
   | { readonly is: 'Made'; readonly workflow: Workflow }
-  /** The run has no Workflow, and goes on without one. */
+  /** The run continues without a Workflow. */
   | { readonly is: 'Refused'; readonly why: string }
   | { readonly is: 'NamespaceGone' };
 
-/** Creates the Workflow of a run, or finds the one that an earlier try has created. Throws `KubeError`. */
+/** Creates the Workflow of a run, or finds the one that an earlier attempt created. Throws `KubeError`. */
 export async function makeWorkflow(run: ObjectlessRun, { client }: HandOverDeps): Promise<MadeWorkflow> {
   const { apiVersion, kind, spec, objectless } = run;
   const { name, namespace, uid, labels = {} } = run.metadata;
@@ -32,14 +34,14 @@ export async function makeWorkflow(run: ObjectlessRun, { client }: HandOverDeps)
   } catch (error) {
     if (!isKubeError(error) || error.retryable) throw error;
     if (error.isNamespaceGoing || error.code === 'NotFound') return { is: 'NamespaceGone' };
-    // A full quota is reported before a name that is taken.
+    // The API server reports an exceeded quota before a name conflict, so the Workflow may exist despite the error.
     const found = await readObject<Workflow>(client, resources.workflows, { namespace, name });
     if (found !== undefined && objectlessOriginOf(found)?.uid === uid) return { is: 'Made', workflow: found };
     return { is: 'Refused', why: error.message };
   }
 }
 
-/** Writes the run's status to its Workflow. From this write on the run is the Workflow's. Throws `KubeError`. */
+/** Writes the run's status to its Workflow. From this write on, the Workflow owns the run. Throws `KubeError`. */
 export async function passRunTo(workflow: Workflow, run: ObjectlessRun, deps: HandOverDeps): Promise<void> {
   const runUid = run.metadata.uid;
   if (workflow.status?.runUid === runUid) return;
@@ -49,7 +51,7 @@ export async function passRunTo(workflow: Workflow, run: ObjectlessRun, deps: Ha
   new WorkflowEvents(deps.events).recordChange(workflow, status);
 }
 
-/** Records what a run leaves out of its canvas. */
+/** Records a warning Event for each part of a canvas that its run leaves out. */
 export function recordNotes(
   at: Pick<EventNote, 'resource' | 'regarding'>,
   notes: readonly string[],
@@ -62,7 +64,7 @@ export function recordNotes(
     });
 }
 
-/** An object begins with generation 1, however often its run was changed before. */
+/** Adapts the run's status to a new object, which starts at generation 1 however often the run was changed before. */
 function ofFirstGeneration({ status, metadata }: ObjectlessRun): Workflow['status'] {
   if (status === undefined) return undefined;
   const observedGeneration = Number(status.observedGeneration === metadata.generation);

@@ -1,3 +1,5 @@
+// Promotes CanvasRuns, which exist only in Redis, to Workflow objects, with limited concurrency and retries. Every step
+// is idempotent, so the next leader can continue wherever this one stops.
 import { errorText } from '#core/base/error-text.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -7,26 +9,26 @@ import type { LiveShelf } from './live-shelf.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 
 const atOnce = 8;
-/** How long to wait for the watch to show a Workflow with its run, and how long to rest after a failure. */
+/** How long to wait for the watch to show the promoted Workflow, and how long to wait after a failure. */
 const againMs = 2_000;
-/** How long no run gets a Workflow unasked after the API server has refused one. */
+/** How long unrequested promotions are paused after the API server has refused a Workflow. */
 const refusedForMs = 60_000;
-/** How long small runs have to reach the shelf when their namespace goes. */
+/** How long to wait for worker-driven runs to be taken over when their namespace is being deleted. */
 const smallRunsComeMs = 10_000;
 
 /**
- * Gives wanted runs their Workflows. The run on the shelf counts until the watch shows a Workflow whose status names it.
- * Each step may be repeated, so the next leader goes on wherever this one stops.
+ * The pending promotions of one connection. The CanvasRun stays authoritative until the watch shows a Workflow whose
+ * status names it.
  */
 export class HandOvers {
   readonly #shelf: LiveShelf;
   readonly #options: ObjectlessOptions;
   readonly #hasSmallRuns: () => boolean;
-  /** The UIDs of wanted runs on the shelf, by name. */
+  /** The UIDs of the live runs whose promotion is requested, by name. */
   readonly #wanted = new Map<string, string>();
-  /** UIDs of runs whose status is being copied. It must not change meanwhile. */
+  /** The UIDs of runs whose status is being copied, and must not change in the meantime. */
   readonly #frozen = new Set<string>();
-  /** UIDs of runs that are still on the shelf, and belong to a Workflow. */
+  /** The UIDs of runs that a Workflow owns and that are still in the live set. */
   readonly #passed = new Set<string>();
   readonly #notBeforeMs = new Map<string, number>();
   #working = 0;
@@ -44,7 +46,7 @@ export class HandOvers {
     return this.#options.timers.nowMs() - this.#refusedAtMs < refusedForMs;
   }
 
-  /** How many runs are on their way to a Workflow. */
+  /** The number of runs that are being promoted. */
   get size(): number {
     return this.#wanted.size;
   }
@@ -53,14 +55,14 @@ export class HandOvers {
     return this.#frozen.has(metadata.uid);
   }
 
-  /** Whether a Workflow has taken the run over. It stays true if that Workflow is deleted. */
+  /** Whether a Workflow owns the run. It stays true if that Workflow is deleted. */
   hasPassed(run: ObjectlessRun): boolean {
     const { uid } = run.metadata;
     if (this.#options.reflectors.workflows.get(keyOf(run))?.status?.runUid === uid) this.#passed.add(uid);
     return this.#passed.has(uid);
   }
 
-  /** Call it after each change of a run on the shelf, or of an object with its name. */
+  /** Call it after each change of a live run, or of a Workflow with the run's name. */
   note(name: string): void {
     const run = this.#shelf.runs.get(name);
     const isWanted = run !== undefined && (this.hasPassed(run) || run.objectless.isWanted === true);
@@ -75,7 +77,7 @@ export class HandOvers {
     }
   }
 
-  /** Begins the hand-overs that are due. */
+  /** Starts the promotions that are due. */
   goOn(): void {
     for (const [name, uid] of this.#wanted) {
       if (this.#working >= atOnce || this.#isClosed) return;
@@ -90,7 +92,7 @@ export class HandOvers {
     this.#isClosed = true;
   }
 
-  /** After a failure `goOn` comes here again. */
+  /** Removes a promoted run from the live set. After a failure, `goOn` retries. */
   #remove({ metadata: { name, uid } }: ObjectlessRun): void {
     this.#notBeforeMs.set(uid, this.#options.timers.nowMs() + againMs);
     this.#shelf
@@ -117,8 +119,9 @@ export class HandOvers {
   }
 
   /**
-   * Only the client of a run on the shelf hears of its end. Small runs come there when their TaskQueues go, so they are
-   * waited for. Until then the hand-over is tried again, and comes back here.
+   * Abandons all runs of a deleted namespace. Only the clients of runs in the live set are notified of the end.
+   * Worker-driven runs join that set when their TaskQueues are deleted, so this waits for them: the promotion is
+   * retried and calls this again.
    */
   async #abandonAll(): Promise<void> {
     const nowMs = this.#options.timers.nowMs();
@@ -134,7 +137,7 @@ export class HandOvers {
     const made = await makeWorkflow(run, this.#options);
     if (made.is === 'NamespaceGone') return this.#abandonAll();
     if (made.is === 'Refused') {
-      // A promised Workflow that a policy refuses is not tried again, and says nothing about the others.
+      // If a policy refuses a promised Workflow, it is not retried, and other promotions are not paused.
       const isFinal = run.objectless.isOwed === true && withRefusal(run, made.why).objectless.isOwed !== true;
       if (!isFinal) this.#refusedAtMs = timers.nowMs();
       log.warn(

@@ -1,15 +1,21 @@
+// A write-through cache of one connection's live CanvasRuns (runs of sent canvases that have no Workflow object).
+// Memory changes only after Redis has accepted the write, and concurrent changes are batched into one call with
+// optimistic locking.
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { ObjectlessStore, ObjectlessWrite } from '#io/objectless/objectless-store.ts';
 
 const writesAtOnce = 500;
-/** The specs of restored runs may be large. */
+/** Small, because the specs of restored runs may be large. */
 const restoredAtOnce = 20;
-/** Two operators that both lead must not outdate each other without end. */
+/** Limits retries, so that two operators that both lead cannot invalidate each other's writes forever. */
 const mostTries = 3;
 
-/** Decides a write from the run as it is when its turn comes. It may be called again. Undefined writes nothing. */
+/**
+ * Computes a write from the run's state at the time of the write. It may be called more than once. Undefined writes
+ * nothing.
+ */
 export type Step = (run: ObjectlessRun | undefined) => ObjectlessWrite | undefined;
 
 interface Pending {
@@ -20,16 +26,15 @@ interface Pending {
 
 export interface LiveShelfOptions {
   readonly nowMs: () => number;
-  /** Makes a text that was never used before. */
+  /** Generates a unique revision string. */
   readonly newRevision: () => string;
   readonly isLeading: () => boolean;
   readonly onChange: (change: Change<ObjectlessRun>) => void;
 }
 
 /**
- * The live runs without an object of one connection. Memory changes only after Redis has, and all changes that wait go
- * there in one call. If Redis has another revision than expected, somebody else has written or data was lost. Then both
- * sides get the runs that they lack. A run that comes back needlessly is found to have ended, and ends again.
+ * If Redis has another revision than expected, somebody else has written or data was lost. Memory and Redis then each
+ * get the runs that they lack. A run that is restored needlessly is found to have ended, and ends again.
  */
 export class LiveShelf {
   readonly #options: LiveShelfOptions;
@@ -39,7 +44,7 @@ export class LiveShelf {
   readonly #abandoned = new Map<string, string>();
   /** Undefined while the connection is not open. */
   store: ObjectlessStore | undefined;
-  /** Undefined until the runs were read. */
+  /** Undefined until the runs have been loaded. */
   #revision: string | undefined;
   #isWriting = false;
 
@@ -63,12 +68,12 @@ export class LiveShelf {
     return done.promise;
   }
 
-  /** Resolves when earlier changes are made, and memory and Redis have the same runs. */
+  /** Resolves when earlier changes are written, and memory and Redis have the same runs. */
   async agree(): Promise<void> {
     await this.change('', () => undefined);
   }
 
-  /** Gives up all runs in memory, whether or not Redis can be told now. */
+  /** Drops all runs from memory, whether or not they can be deleted from Redis now. */
   async abandon(): Promise<void> {
     const names = [...this.#runs.keys()];
     for (const [name, { metadata }] of this.#runs) this.#abandoned.set(name, metadata.uid);
@@ -87,7 +92,7 @@ export class LiveShelf {
 
   async #writeAll(): Promise<void> {
     this.#isWriting = true;
-    // Changes that are asked for at the same moment go together.
+    // Yield once, so that changes requested in the same tick go into one batch.
     await Promise.resolve();
     while (this.#pending.length > 0) {
       const batch = this.#pending.splice(0, writesAtOnce);
@@ -138,7 +143,7 @@ export class LiveShelf {
     return answer.refused;
   }
 
-  /** Returns false if the store has changed again in between. */
+  /** Gives memory and Redis the runs that each lacks. Returns false if the store has changed again in the meantime. */
   async #merge(store: ObjectlessStore): Promise<boolean> {
     if (this.#revision !== undefined && !this.#options.isLeading()) throw new Error('another operator may lead');
     const { revision, runs } = await store.load();
@@ -174,7 +179,7 @@ export class LiveShelf {
   }
 }
 
-/** Only the store knows whether it takes these. */
+/** Whether the store may refuse this kind of write. That cannot be decided from memory. */
 function mayBeRefused({ is }: ObjectlessWrite): boolean {
   return is === 'Add' || is === 'Adopt' || is === 'TakeOver';
 }
@@ -183,7 +188,7 @@ function liveAfter(write: Exclude<ObjectlessWrite, { is: 'Answer' }>): Objectles
   return write.is === 'Remove' || write.is === 'End' ? undefined : write.run;
 }
 
-/** Of two different runs with one name, each counts as newer. The one in Redis is asked about first, and so it stays. */
+/** Of two different runs with the same name, each counts as newer. The one in Redis is checked first, so it wins. */
 function isNewer({ metadata }: ObjectlessRun, other: ObjectlessRun | undefined): boolean {
   if (other?.metadata.uid !== metadata.uid) return true;
   return Number(metadata.resourceVersion) > Number(other.metadata.resourceVersion);

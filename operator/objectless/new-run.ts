@@ -1,3 +1,5 @@
+// Builds the initial CanvasRun for a canvas that a client sent: the Workflow object that the run would have, plus the
+// metadata that the API server would add. It is stored in Redis instead of in Kubernetes.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
@@ -11,16 +13,16 @@ export interface NewRun {
   /** The Workflow that the run would have. */
   readonly wanted: KubeObject;
   readonly notes: readonly string[];
-  /** The canvas, if it hides arguments or is too large for the Workflow. */
+  /** The offloaded canvas, if it has hidden arguments or is too large for the Workflow. */
   readonly apart?: string | undefined;
-  /** Whether it gets its Workflow at once. Default: if it has `apart`. */
+  /** Whether the run is promoted to a Workflow immediately. Default: true if `apart` is set. */
   readonly isWanted?: boolean;
-  /** The length of its message. Default 0. */
+  /** The size of the canvas's message. Default: 0. */
   readonly bytes?: number;
-  /** Whether it was promised a Workflow for which its queue has no place now. Default false. */
+  /** Whether the run was promised a Workflow that its queue's limit does not allow yet. Default: false. */
   readonly isOwed?: boolean;
   readonly small?: SmallCanvas | undefined;
-  /** Whether the engine has no room for it. Default false. */
+  /** Whether the engine has no capacity for the run. Default: false. */
   readonly isEngineFull?: boolean;
 }
 

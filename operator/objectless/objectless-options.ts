@@ -1,3 +1,5 @@
+// The dependencies shared by the classes that manage CanvasRuns: runs of sent canvases that are stored in Redis and
+// have no Workflow object.
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';

@@ -1,3 +1,5 @@
+// The operator's entry point to CanvasRuns: runs of sent canvases that are stored in Redis and have no Workflow object.
+// Controllers treat them as Workflows, but read, watch and patch them here instead of through the API server.
 import { limits } from '#core/base/limits.ts';
 import { run48Of } from '#core/base/task-id.ts';
 import { isObjectless, objectlessOriginOf, type ObjectlessRun } from '#core/resources/objectless-run.ts';
@@ -18,18 +20,18 @@ import { newRunOf, type NewRun } from './new-run.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { tagIn, tagOf } from './objectless-uid.ts';
 
-/** Each connection may hand so many runs to the engine. For more, all share a quarter of the operator's memory. */
+/**
+ * Each connection may always have `runs` CanvasRuns in the engine. Beyond that, all connections share a quarter of the
+ * operator's memory, at `bytesOfRun` per run.
+ */
 const engineBounds = { runs: 1_000, bytesOfRun: 32 * 1024 };
 
-/**
- * The live runs without an object, of all connections, for one term as leader. Controllers treat them as Workflows: they
- * get them here, and change them here instead of at the API server.
- */
+/** The live CanvasRuns of all connections, for one term as leader. */
 export class ObjectlessRuns {
   readonly #options: ObjectlessOptions;
   readonly #connections = new Map<string, ConnectionRuns>();
   readonly #byNamespace = new Map<string, readonly ConnectionRuns[]>();
-  /** Where each live run is, by its key. */
+  /** The connection of each live run, by the run's key. */
   readonly #places = new Map<string, ConnectionRuns>();
   readonly #listeners = new Set<(change: Change<ObjectlessRun>) => void>();
   readonly #loadListeners = new Set<(ref: ConnectionRef) => void>();
@@ -55,7 +57,10 @@ export class ObjectlessRuns {
     ];
   }
 
-  /** The Workflow with this key, whether it is an object or not. Undefined also while that is not known yet. */
+  /**
+   * The Workflow or CanvasRun with this key. Also undefined while it is not yet known which of the two is
+   * authoritative.
+   */
   workflowAt(key: string): Workflow | undefined {
     const place = this.#places.get(key);
     const run = place?.shelf.runs.get(nameOf(key).name);
@@ -74,7 +79,7 @@ export class ObjectlessRuns {
     return this.#places.has(key);
   }
 
-  /** Whether a run that came in this queue has the name, live or ended. Rejects when the store fails. */
+  /** Whether a run with this name, live or ended, was sent to this queue. Rejects when the store fails. */
   async knows({ metadata: { namespace }, spec }: TaskQueue, name: string): Promise<boolean> {
     const { store } = this.#connect({ namespace, name: spec.connection }).shelf;
     if (store === undefined) throw new Error(`connection ${spec.connection} is not open`);
@@ -82,12 +87,12 @@ export class ObjectlessRuns {
     return (record ?? run) !== undefined;
   }
 
-  /** Undefined while the connection is not open. */
+  /** The records of a connection's worker-driven runs. Undefined while the connection is not open. */
   recordsOf(ref: ConnectionRef): RecordStore | undefined {
     return this.#connections.get(connectionKeyOf(ref))?.shelf.store?.records;
   }
 
-  /** Whether a live run that came in this queue, and that the engine does not have, is owed a Workflow. */
+  /** Whether a live run that was sent to this queue, and is not in the engine, was promised a Workflow. */
   owesRecords({ metadata: { namespace, name }, spec }: TaskQueue): boolean {
     return this.#connections.get(connectionKeyOf({ namespace, name: spec.connection }))?.audit?.owes(name) === true;
   }
@@ -105,12 +110,12 @@ export class ObjectlessRuns {
     return this.#in(namespace).flatMap(({ audit }) => audit?.inspector.watchOf(run48)?.sentAtMs ?? [])[0];
   }
 
-  /** Hands the run with these 48 bits to the engine in the background, if it is worker-driven. */
+  /** Starts the takeover of the run with this 48-bit id in the background, if the run is worker-driven. */
   takeOver(run48: string, namespace: string): void {
     for (const { audit } of this.#in(namespace)) audit?.takeOverRunOf(run48);
   }
 
-  /** Those of these 48 bits that belong to a worker-driven run of another namespace. Rejects when a store fails. */
+  /** Selects the 48-bit run ids that belong to worker-driven runs of other namespaces. Rejects when a store fails. */
   async drivenOutside(namespace: string, run48s: readonly string[]): Promise<ReadonlySet<string>> {
     const others = [...this.#connections.values()].filter(({ ref }) => ref.namespace !== namespace);
     const found = await Promise.all(others.flatMap(({ audit }) => audit?.scope.store.records.read(run48s) ?? []));
@@ -121,13 +126,16 @@ export class ObjectlessRuns {
     return [...this.#connections.values()].flatMap(({ shelf }) => [...shelf.runs.values()]);
   }
 
-  /** Tells of each change. A run without `object` has ended and was settled, has got its Workflow, or was given up. */
+  /**
+   * Calls the listener on each change. A change without `object` means that the run has ended and was settled, was
+   * promoted, or was abandoned.
+   */
   subscribe(listener: (change: Change<ObjectlessRun>) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Whether the live runs of a connection are known, and canvases may be taken. */
+  /** Whether the live runs of a connection are loaded, so that canvases may be accepted. */
   isLoaded(ref: ConnectionRef): boolean {
     return this.#connect(ref).isWhole;
   }
@@ -138,8 +146,8 @@ export class ObjectlessRuns {
   }
 
   /**
-   * Stores the run of a canvas, unless one with its name was stored before. False if it needs the engine, and that is full.
-   * Rejects when the store fails.
+   * Stores the run of a canvas, unless one with its name was stored before. Returns false if the run needs the engine
+   * and the engine is full. Rejects when the store fails.
    */
   async add(queue: TaskQueue, added: NewRun): Promise<boolean> {
     const { wanted, apart, small, isEngineFull = false } = added;
@@ -161,17 +169,20 @@ export class ObjectlessRuns {
     );
   }
 
-  /** Throws `Conflict` while the run is passed on to its Workflow, which is to be changed instead. */
+  /** Throws `Conflict` while the run is being promoted. Its Workflow must then be changed instead. */
   patchSpec(read: ObjectlessRun, patch: object): Promise<void> {
     return this.#change(read, (run) => withSpec(run, patch));
   }
 
-  /** Call it when the client knows the end of a run. Until then the next leader finds the run, and tells the client. */
+  /**
+   * Call it once the run's outcome is stored for its client. Until then the run stays live, so that the next leader can
+   * still store the outcome.
+   */
   async settle(workflow: Workflow): Promise<void> {
     if (isObjectless(workflow)) await this.#places.get(keyOf(workflow))?.settle(workflow.metadata.name);
   }
 
-  /** The canvas that is kept apart from a Workflow. Undefined if there is none. Rejects while its store is away. */
+  /** Reads the offloaded canvas of a Workflow. Undefined if it has none. Rejects while the store is unreachable. */
   async apartOf(workflow: Workflow): Promise<string | undefined> {
     const { namespace } = workflow.metadata;
     const name = isObjectless(workflow) ? workflow.objectless.connection : objectlessOriginOf(workflow)?.connection;
@@ -182,8 +193,8 @@ export class ObjectlessRuns {
   }
 
   /**
-   * Those of these UIDs that certainly belong to no run without an object: to no live one, or to none at all. Ask for the
-   * Workflows afterwards, because a run may get its Workflow meanwhile.
+   * Selects the UIDs that certainly belong to no live CanvasRun (`Live`), or to no CanvasRun at all (`Any`). List the
+   * Workflows after this call, because a run may be promoted in the meantime.
    */
   async without(uids: readonly string[], kind: 'Live' | 'Any'): Promise<ReadonlySet<string>> {
     const unknown = new Set<string>();
@@ -205,7 +216,7 @@ export class ObjectlessRuns {
     return this.#byNamespace.get(namespace) ?? [];
   }
 
-  /** Undefined if that is not known. */
+  /** The UIDs of the runs that the connection with this tag retains. Undefined if that cannot be determined. */
   async #keptUnder(
     tag: string,
     uids: readonly string[],
@@ -220,12 +231,12 @@ export class ObjectlessRuns {
       return isNamed ? undefined : new Set(liveUidsOf(shelf));
     }
     try {
-      // Tens of thousands of ended runs may be asked for, and only the others need a closer look.
+      // The query may name tens of thousands of ended runs. Only the UIDs that are not stored need the slower check.
       const stored = new Set(kind === 'Any' ? await store.uids() : []);
       const others = uids.filter((uid) => !stored.has(uid));
       return others.length === 0 ? stored : await keptIn(shelf, store, others, kind);
     } catch {
-      // A store that fails must not keep the runs of other namespaces from being swept.
+      // A failing store must not block the garbage collection of other namespaces' runs.
       return undefined;
     }
   }
@@ -239,7 +250,7 @@ export class ObjectlessRuns {
     if (isMade !== true) throw new KubeError('Conflict', `the run ${keyOf(read)} has changed meanwhile`);
   }
 
-  /** Whether another leader may have made this object for a run, and has not passed the run on to it. */
+  /** Whether another leader may have created this Workflow for a CanvasRun, and not yet transferred the run to it. */
   #mayAwaitRun(object: Workflow): boolean {
     const origin = object.status === undefined ? objectlessOriginOf(object) : undefined;
     if (origin === undefined) return false;
@@ -284,7 +295,7 @@ async function keptIn(
   uids: readonly string[],
   kind: 'Live' | 'Any',
 ): Promise<ReadonlySet<string>> {
-  // In this order, because the engine may take a run over meanwhile.
+  // The records are read first, because the engine may take a run over in the meantime.
   const recorded = (await store.records.read(uids.map(run48Of))).flatMap((record) => record?.uid ?? []);
   const needsStored = kind === 'Any' || (await store.look()).hasReleased;
   await shelf.agree();

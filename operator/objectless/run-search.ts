@@ -1,12 +1,12 @@
+// Guards against running a canvas twice after a change of leader. A Workflow that another leader created for a
+// CanvasRun looks new until its status names the run, so it must wait until the live runs have been reloaded from
+// Redis.
 import type { Timers } from '#core/base/timers.ts';
 import type { LiveShelf } from './live-shelf.ts';
 
 const againMs = 500;
 
-/**
- * Looks in Redis for the runs for which another leader has made Workflows. Until its status names the run, such a Workflow
- * looks like a new one, and would run its canvas a second time.
- */
+/** Tracks the Workflows for which the live runs have been reloaded. */
 export class RunSearch {
   readonly #shelf: Pick<LiveShelf, 'agree' | 'store'>;
   readonly #timers: Pick<Timers, 'after'>;
@@ -19,7 +19,10 @@ export class RunSearch {
     [this.#shelf, this.#timers, this.#onSearched] = [shelf, timers, onSearched];
   }
 
-  /** False until the shelf was compared with Redis since this UID of an object was first asked for. Ask again at `onSearched`. */
+  /**
+   * False until the live runs have been synchronized with Redis after the first call with this Workflow UID. Call again
+   * when `onSearched` fires.
+   */
   isDone(uid: string): boolean {
     if (this.#searched.has(uid) || this.#shelf.store === undefined) return true;
     this.#wanted.add(uid);

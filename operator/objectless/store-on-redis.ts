@@ -4,7 +4,10 @@ import { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-stor
 import type { OpenConnection } from '../connections/connection-state.ts';
 import { readNamespaceUid } from '../observed/namespace-uids.ts';
 
-/** The store of a connection's runs without an object. Who may not read namespaces uses the name in place of the UID. */
+/**
+ * Creates the Redis store of a connection's CanvasRuns (runs that have no Workflow object). Its keys contain the
+ * namespace's UID, or its name if the operator may not read namespaces.
+ */
 export async function storeOnRedis(
   kube: KubeClient,
   { ref, results, settings, brokerClient }: OpenConnection,

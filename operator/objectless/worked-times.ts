@@ -1,3 +1,5 @@
+// Measures how long each CanvasRun has had a task running, by sampling its state slots. A run that reaches its queue's
+// `workflowAfter` is promoted to a Workflow.
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { slotBytes, slotStates, type Slots } from '#core/workflow/state/slots.ts';
 
@@ -14,16 +16,13 @@ interface Worked {
 
 const fewRuns = 1_000;
 
-/**
- * Adds up for how long runs had a task running, from looks at their slots. Time in a queue and countdowns do not count. A
- * new leader counts from zero.
- */
+/** Time in a queue and countdowns do not count. A new leader counts from zero. */
 export class WorkedTimes {
   readonly #worked = new Map<string, Worked>();
   #lookedAtMs = -Infinity;
   #pruneFrom = fewRuns;
 
-  /** Returns those of the runs that have worked for long enough. */
+  /** Takes one sample, and returns the runs that have been running for long enough. */
   look<T extends Timed>(runs: readonly T[], nowMs: number): T[] {
     const before = this.#lookedAtMs;
     this.#lookedAtMs = nowMs;

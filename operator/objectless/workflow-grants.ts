@@ -1,3 +1,5 @@
+// Decides which CanvasRuns get a Workflow object although no user requested one: runs that were promised one, and long
+// runs. It respects each TaskQueue's limit on Workflows, and a rate limit.
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { Slots } from '#core/workflow/state/slots.ts';
 import { owedAtOnce, type ObjectlessStore } from '#io/objectless/objectless-store.ts';
@@ -14,17 +16,17 @@ import { freePlaces, isRunning } from './object-places.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { WorkedTimes } from './worked-times.ts';
 
-/** Says whether a queue has a place for a Workflow, and takes so many. */
+/** Returns whether a queue may have another Workflow, and reserves `taken` of its quota. */
 type HasPlace = (queue: string, taken: number) => boolean;
 
 /** A live run that could get a Workflow. */
 interface Candidate {
-  /** The TaskQueue in which its canvas came. */
+  /** The TaskQueue to which its canvas was sent. */
   readonly queue: string;
   readonly want: () => unknown;
 }
 
-/** Decides which runs of a connection get a Workflow that nobody has asked for: those that are owed one, and long ones. */
+/** The automatic promotions of one connection. */
 export class WorkflowGrants {
   readonly #ref: ConnectionRef;
   readonly #options: ObjectlessOptions;
@@ -32,7 +34,7 @@ export class WorkflowGrants {
   readonly #handOvers: HandOvers;
   readonly #worked = new WorkedTimes();
   readonly #allowance = new Allowance();
-  /** The worker-driven runs that are on their way to a Workflow, each with its TaskQueue. */
+  /** The worker-driven runs that are being promoted, each with its TaskQueue. */
   readonly #leaving = new Map<string, string>();
 
   constructor(
@@ -44,8 +46,9 @@ export class WorkflowGrants {
   }
 
   /**
-   * Without a TaskQueue the next leader would not open the connection, so then every run gets its Workflow. If the API
-   * server answers that the namespace is going, the runs end.
+   * Requests the promotions that are due. If the connection has no TaskQueue, every run is promoted, because the next
+   * leader would not open the connection. If the API server then responds that the namespace is being deleted, the runs
+   * end.
    */
   look(audit: RunAudit | undefined): void {
     const { reflectors } = this.#options;
@@ -61,13 +64,15 @@ export class WorkflowGrants {
     if (audit !== undefined) this.#payOwed(audit, hasPlace);
   }
 
-  /** Gives Workflows to runs that have ended without the one that they were promised. They need no place. */
+  /**
+   * Promotes runs that ended without the Workflow that they were promised. They do not count against the queue's limit.
+   */
   async payEnded(names: readonly string[], store: ObjectlessStore, audit: RunAudit | undefined): Promise<void> {
     const room = this.#handOvers.areRefused ? 0 : owedAtOnce - this.#handOvers.size;
     const pay = async (name: string): Promise<void> => {
       if ((await audit?.takeOver(name, promote)) === true) return;
       const ended = await store.read(name);
-      // A version that knows no owed runs may have dropped this one.
+      // An older release that does not know promised runs may have dropped this one.
       if (ended === undefined) await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
       if (ended === undefined || isLive(ended)) return;
       const run = promote({ ...ended, objectless: { ...ended.objectless, toldRev: ended.status?.rev } });
@@ -107,7 +112,7 @@ export class WorkflowGrants {
     audit.takeOver(name, promote).then(done, done);
   }
 
-  /** After a failure the next look finds the run again. */
+  /** Makes a candidate of a run in the engine. After a failure the next poll finds the run again. */
   #onShelf(run: ObjectlessRun): Candidate {
     const change = (now: ObjectlessRun | undefined) => now && ({ is: 'Change', run: promote(now) } as const);
     return {

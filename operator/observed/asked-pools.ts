@@ -1,17 +1,20 @@
-/** A wish ends by itself after this time, so that no pod stays for a canvas that was revoked. */
+// Tracks the WorkerPools that need one pod although they have no work, because a sent canvas waits until a worker
+// reports how the app routes its tasks. Canvas intake adds the requests, and the WorkerPool controller reads them.
+
+/** A request expires after this time, so that no pod keeps running for a canvas that was revoked. */
 const wishMs = 15_000;
 
-/** The pools that need a pod although they have no work: a canvas waits until their app says how it routes its tasks. */
+/** The pools with a pending request for a pod. */
 export class AskedPools {
   readonly #wishes = new Map<string, NodeJS.Timeout>();
   readonly #listeners = new Set<(key: string) => void>();
 
-  /** By `namespace/name`. */
+  /** Whether the pool with this `namespace/name` needs a pod. */
   has(key: string): boolean {
     return this.#wishes.has(key);
   }
 
-  /** Call it again and again while the pod is needed. */
+  /** Requests a pod, or renews the request. Call it repeatedly while the pod is needed. */
   ask(key: string): void {
     const known = this.#wishes.get(key);
     if (known !== undefined) {
@@ -26,7 +29,7 @@ export class AskedPools {
     this.#tell(key);
   }
 
-  /** Calls the listener with the key of a pool when a wish begins or ends. */
+  /** Calls the listener with the key of a pool when its request starts or expires. */
   subscribe(listener: (key: string) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

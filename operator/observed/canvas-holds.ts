@@ -1,21 +1,23 @@
+// An observable map of which limit, if any, keeps canvases waiting in each canvas queue. Canvas intake writes it, and
+// the TaskQueue controller reads it for the `TakesCanvases` condition.
 import type { CanvasBound } from '#core/resources/takes-canvases-reasons.ts';
 
-/** How a queue for canvases stands. */
+/** The state of one canvas queue's limits. */
 export interface CanvasHold {
-  /** The bound that it has reached. */
+  /** The limit that the queue has reached. */
   readonly bound: CanvasBound | undefined;
-  /** Whether some of its messages were not searched for inner canvases. */
+  /** Whether some of its messages could not be searched for child canvases, which running tasks have sent. */
   readonly isUnsearched: boolean;
-  /** Waiting messages that the broker has handed out, and therefore does not count. */
+  /** Waiting messages that the broker has delivered to the operator, and therefore does not count. */
   readonly handedOut: number;
 }
 
-/** The `CanvasHold` of each queue for canvases, by the key of its TaskQueue. */
+/** The state of each canvas queue, by the key of its TaskQueue. */
 export class CanvasHolds {
   readonly #holds = new Map<string, CanvasHold>();
   readonly #listeners = new Set<(key: string) => void>();
 
-  /** Undefined until the runs of the queue were counted. */
+  /** Undefined until the runs of the queue have been counted. */
   get(key: string): CanvasHold | undefined {
     return this.#holds.get(key);
   }

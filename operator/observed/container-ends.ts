@@ -1,3 +1,5 @@
+// Derives from a pod's status when and why its worker container terminated, such as out of memory, evicted or node
+// lost. The cause is shown for the tasks that died with the worker.
 import { cutText } from '#core/base/cut-text.ts';
 import type { ContainerEnd } from '#core/deaths/container-end.ts';
 import { byExitCode, bySignal, outOfMemory, unexplainedKill, type DeathCause } from '#core/deaths/death-cause.ts';
@@ -7,8 +9,8 @@ import { isEndedPod, workerOf } from './pod-facts.ts';
 import { askedExitCodes, wasAskedBefore } from './worker-end.ts';
 
 /**
- * The ends of the worker's container that the status of a pod shows, the earlier first. `isGone`: the pod is deleted or
- * given up, so a container that still seems to run has ended with it.
+ * The terminations of the worker container that a pod's status shows, the earlier first. `isGone` means that the pod is
+ * deleted or considered lost, so a container that still seems to run has ended with it.
  */
 export function containerEndsOf(pod: Pod, isGone: boolean): readonly ContainerEnd[] {
   const { state = {}, lastState = {} } = workerOf(pod) ?? {};
@@ -20,7 +22,7 @@ export function containerEndsOf(pod: Pod, isGone: boolean): readonly ContainerEn
 
 type ContainerState = NonNullable<ContainerStatus['state']>;
 
-/** A kubelet that has lost sight of a container makes up an end, without times. */
+/** Ignores a termination without times, which a kubelet invents when it has lost track of a container. */
 function timed(ended: TerminatedState | undefined) {
   const [fromMs, untilMs] = [Date.parse(ended?.startedAt ?? ''), Date.parse(ended?.finishedAt ?? '')];
   return ended !== undefined && fromMs > 0 && untilMs > 0 ? { ended, times: { fromMs, untilMs } } : undefined;
@@ -33,7 +35,7 @@ function unseenEnd({ running, terminated }: ContainerState, pod: Pod, afterMs = 
   return cause === undefined ? [] : [{ fromMs, untilMs: undefined, cause }];
 }
 
-/** What happened to the pod is the cause only of a container that was stopped for it. */
+/** A disruption of the pod is the cause only if the container was stopped because of it. */
 function lastCause(ended: TerminatedState, pod: Pod): DeathCause {
   const isStopped = !isOutOfMemory(ended) && askedExitCodes.has(ended.exitCode) && wasAsked(ended, pod);
   return isStopped ? (disruptionOf(pod) ?? deleted) : ownCause(ended, pod);
@@ -45,7 +47,7 @@ function wasAsked(ended: TerminatedState, pod: Pod): boolean {
   return markedAtMs <= Date.parse(ended.finishedAt ?? '') || (isRemoved(pod) && ended.exitCode !== 137);
 }
 
-/** Whether this is the last version of a deleted pod. It no longer says when the deletion was asked for. */
+/** Whether this is the final version of a deleted pod, which no longer says when the deletion was requested. */
 export function isRemoved({ metadata }: Pod): boolean {
   return metadata.deletionGracePeriodSeconds === 0;
 }
@@ -54,7 +56,7 @@ function targetOf({ status }: Pod): ObservedCondition | undefined {
   return status?.conditions?.find((each) => each.type === 'DisruptionTarget' && each.status === 'True');
 }
 
-/** A container keeps the reason `OOMKilled` once any of its processes was killed, however it ends later. */
+/** A container keeps the reason `OOMKilled` once any of its processes was killed, however it exits later. */
 function isOutOfMemory({ reason, exitCode }: TerminatedState): boolean {
   return reason === 'OOMKilled' && exitCode !== 0 && exitCode !== 143;
 }
@@ -70,7 +72,7 @@ function ownCause(ended: TerminatedState, { spec }: Pod): DeathCause {
 
 const deleted: DeathCause = 'its pod was deleted';
 
-/** By the reason of the pod's status, and then by that of its condition `DisruptionTarget`. */
+/** The cause for each reason in the pod's status or, failing that, in its `DisruptionTarget` condition. */
 const disruptions: ReadonlyMap<string | undefined, (node: string, said: string) => DeathCause> = new Map([
   ['Evicted', (node: string, said: string) => `its pod was evicted from ${node}${said === '' ? '' : ` (${said})`}`],
   ['Terminated', (node) => `${node} shut down`],
@@ -90,7 +92,7 @@ function disruptionOf(pod: Pod): DeathCause | undefined {
   return disruptions.get(told?.reason)?.(nodeOf(pod), firstSentenceOf(told?.message));
 }
 
-/** A kubelet that has reported the end of the container is not lost, whatever taint its node has. */
+/** A node whose kubelet has reported the container's termination is not lost, whatever taint it has. */
 function wentWithNode(pod: Pod): boolean {
   return isNodeLost(pod) && workerOf(pod)?.state?.terminated === undefined;
 }
@@ -99,7 +101,7 @@ function firstSentenceOf(message = ''): string {
   return cutText(message.replace(/\.(\s.*)?$/s, ''), 100);
 }
 
-/** The operator may not read nodes. It knows a spot node by the label for which the pod has asked. */
+/** The operator may not read nodes, so it recognizes a spot node by the pod's node selector. */
 function nodeOf({ spec = {} }: Pod): string {
   const labels = Object.entries(spec.nodeSelector ?? {});
   const isSpot = labels.some(([key, value]) => /^(spot|preemptible)$/i.test(value) || isSpotFlag(key, value));

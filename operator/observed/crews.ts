@@ -1,3 +1,5 @@
+// Groups the workers of a queue by pod template, since pods of one template have the same tasks. When a worker does not
+// know a task, the operator compares these groups to decide whether another one may know it.
 import { type Crew, mayKnow } from '#core/routing/where-known.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -14,7 +16,7 @@ export interface CrewDeps {
   readonly defaultImage: string;
 }
 
-/** A question about the workers that take from a queue, by its wire name. */
+/** A query about the workers of a queue, by its broker name. */
 export interface AskedQueue {
   readonly queue: string;
   /** UIDs of the pods whose workers do not know the task in question. */
@@ -27,8 +29,8 @@ interface Team extends Omit<Crew, 'hasRefused'> {
 }
 
 /**
- * Finds the workers that take from a queue, and those that its pools are about to get, grouped by what may tell their
- * tasks apart. The returned function answers any number of questions about one moment and examines each queue once.
+ * Returns a function that lists the worker groups of a queue, including those that its pools are about to start. It is
+ * a snapshot: it examines each queue once, and can be called any number of times.
  */
 export function crewsOn(ref: ConnectionRef, deps: CrewDeps): (asked: AskedQueue) => readonly Crew[] {
   const known = new Map<string, readonly Team[]>();
@@ -53,7 +55,7 @@ function teamsOf(ref: ConnectionRef, queue: string, { reflectors, defaultImage }
   });
 }
 
-/** The wire names of the queues that the pool serves on this connection. */
+/** The broker names of the queues that the pool serves on this connection. */
 export function queuesServed(
   pool: WorkerPool,
   ref: ConnectionRef,
@@ -63,10 +65,7 @@ export function queuesServed(
   return served.ok && served.value.ref.name === ref.name ? served.value.queueNames : [];
 }
 
-/**
- * Whether workers took a task that they do not know, from a queue that this pool also serves, and this pool's workers
- * may know it.
- */
+/** Whether this pool's workers may know a task that other workers of one of its queues have reported as unknown. */
 export function isAskedFor(
   pool: WorkerPool,
   { ref, asked }: { readonly ref: ConnectionRef; readonly asked: readonly AskedTask[] },

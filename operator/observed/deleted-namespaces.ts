@@ -1,13 +1,15 @@
+// Records the namespaces that were found to be terminating while tasks still ran there. The Workflow controller treats
+// their Workflows as deleted, so that their tasks are stopped.
 import type { Workflow } from '#core/resources/workflow.ts';
 
-/** The namespaces that were found to be deleted while tasks ran there. */
+/** The deletion time of each terminating namespace. */
 export class DeletedNamespaces {
   readonly #deletedAt = new Map<string, string>();
   readonly #listeners = new Set<(namespace: string) => void>();
 
   /**
-   * Whether the Workflow is being deleted with its namespace. Nothing can be created in such a namespace, so a younger
-   * Workflow belongs to a new namespace of the same name.
+   * Whether the Workflow is being deleted with its namespace. Nothing can be created in a terminating namespace, so a
+   * younger Workflow belongs to a new namespace of the same name.
    */
   isGoing({ metadata: { namespace, creationTimestamp } }: Workflow): boolean {
     const deletedAt = this.#deletedAt.get(namespace);
@@ -20,7 +22,7 @@ export class DeletedNamespaces {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Returns whether this is news. */
+  /** Records the deletion. Returns false if it was already known. */
   note(namespace: string, deletedAt: string): boolean {
     if (this.#deletedAt.get(namespace) === deletedAt) return false;
     this.#deletedAt.set(namespace, deletedAt);

@@ -1,9 +1,11 @@
+// Keeps a bounded history of how worker containers have terminated. A pod's status shows only its last two
+// terminations, and only while the pod exists.
 import type { ContainerEnd } from '#core/deaths/container-end.ts';
 import { containerEndsOf, isRemoved } from './container-ends.ts';
 import type { Pod } from './observed-objects.ts';
 import type { Reflectors } from './reflectors.ts';
 
-/** So many pods are remembered, and so many ends of each. */
+/** Maximum number of pods that are remembered, and of terminations for each. */
 const [mostPods, mostEnds] = [2_000, 8];
 
 interface Remembered {
@@ -11,13 +13,13 @@ interface Remembered {
   readonly ends: readonly ContainerEnd[];
 }
 
-/** Remembers how the containers of workers have ended. A pod shows only its last two ends, and only while it is there. */
+/** The terminations of each worker pod, collected from the pod watch. */
 export class EndedContainers {
-  /** By the UID of the pod, the latest last. */
+  /** By the UID of the pod, the most recently updated last. */
   readonly #pods = new Map<string, Remembered>();
   readonly close: () => void;
 
-  /** `onNews` is not called for what the pods show at the beginning. */
+  /** `onChange` is not called for the terminations that the pods already show at the start. */
   constructor(pods: Reflectors['pods'], onNews: (podUid: string, namespace: string) => void = () => undefined) {
     for (const pod of pods.list()) this.#see(pod, false);
     this.close = pods.subscribe(({ object, previous }) => {
@@ -35,11 +37,12 @@ export class EndedContainers {
     return [...this.#pods].filter(([, pod]) => pod.namespace === namespace).map(([uid]) => uid);
   }
 
-  /** Returns whether the pod has news. */
+  /** Records the pod's terminations. Returns whether they have changed. */
   #see(pod: Pod, isGone: boolean): boolean {
     const { uid = '', namespace = '' } = pod.metadata;
     const known = this.of(uid);
-    // A kubelet that removes a container may forget its end and make up another, and the last version of a pod says less.
+    // A kubelet that removes a container may forget its termination and invent another, and the final version of a pod
+    // has less information.
     const shown = containerEndsOf(pod, isGone).filter(
       ({ fromMs, untilMs }) =>
         (untilMs !== undefined && !isRemoved(pod)) || !known.some((each) => each.fromMs >= fromMs),

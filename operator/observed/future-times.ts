@@ -1,12 +1,11 @@
+// Corrects the timestamps of a pool's pods when the operator's clock is behind that of the API server. Otherwise an
+// unschedulable pod would count as new for as long as the clocks differ.
 import type { PodFacts } from '../conditions/pool-pods.ts';
 
 type TimeField = 'createdAtMs' | 'readySinceMs' | 'unreadySinceMs' | 'unscheduledSinceMs';
 const fields: readonly TimeField[] = ['createdAtMs', 'readySinceMs', 'unreadySinceMs', 'unscheduledSinceMs'];
 
-/**
- * Corrects the times of one pool's pods for a clock that is slower than that of the API server. Otherwise a pod that finds no node
- * would count as new for as long as the clocks differ. A time in the future becomes the time when it was first seen.
- */
+/** Replaces each timestamp that lies in the future with the time when it was first seen. */
 export class FutureTimes {
   #seenAtMs: ReadonlyMap<string, number> = new Map();
 

@@ -1,3 +1,5 @@
+// Asks the API server whether a namespace is terminating or deleted. Each function has a safe default for an operator
+// that has no permission to read namespaces.
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -5,8 +7,8 @@ import { resources } from '#io/kube/resource.ts';
 import { readClusterObject } from '#io/kube/verbs.ts';
 
 /**
- * When the deletion of a namespace was requested, while it still exists. Undefined for any other namespace, and if the
- * operator may not read namespaces.
+ * When the deletion of a terminating namespace was requested. Undefined for any other namespace, and if the operator
+ * may not read namespaces.
  */
 export async function namespaceDeletedAt(client: KubeClient, namespace: string): Promise<string | undefined> {
   try {
@@ -19,8 +21,8 @@ export async function namespaceDeletedAt(client: KubeClient, namespace: string):
 }
 
 /**
- * Whether a namespace is being deleted. Also true if that is not known, because we may not read namespaces. For whoever
- * must not answer for a namespace that is being deleted.
+ * Whether a namespace is terminating. Also true if namespaces may not be read, because the caller must not serve
+ * requests for a terminating namespace.
  */
 export async function mayBeGoing(client: KubeClient, namespace: string, log: Log): Promise<boolean> {
   try {

@@ -1,3 +1,5 @@
+// Tracks when each WorkerPool last had a task, from every reading of the queues and the workers' leases. The
+// autoscaler's scale-down delays start from that time.
 import { connectionKeyOf } from '../connections/connection-state.ts';
 import type { Depths } from '../depths/depths.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
@@ -10,15 +12,15 @@ export interface LastTasksDeps {
 }
 
 interface Counted {
-  /** How many tasks the worker has ended. */
+  /** How many tasks the worker has finished. */
   readonly ended: number;
-  /** Whether a reading has shown it with a task since that number changed. */
+  /** Whether a reading has shown the worker with a task since that number changed. */
   readonly wasBusy: boolean;
 }
 
 /**
- * When each pool last had a task. A reconciliation sees only the latest reading, and may come seconds after the one
- * before. A short task shows in no reading at all, but only in the count of its worker.
+ * A reconcile cannot track this itself: it sees only the latest reading, and may come seconds after the previous one. A
+ * short task appears in no reading at all, only in its worker's count of finished tasks.
  */
 export class LastTasks {
   readonly #deps: LastTasksDeps;
@@ -51,7 +53,8 @@ export class LastTasks {
     for (const { podUid, done } of reading.leases) {
       if (done === undefined) continue;
       const { ended, wasBusy } = before?.get(podUid) ?? { ended: done.ended, wasBusy: false };
-      // The count comes later than the end of a task, so it must not delay a pool whose task was seen.
+      // The count lags behind the end of a task, so it must not delay the scale-down of a pool whose task was already
+      // seen.
       if (done.ended > ended && !wasBusy) this.#note(podUid);
       counts.set(podUid, { ended: done.ended, wasBusy: busy.has(podUid) || (wasBusy && done.ended === ended) });
     }
@@ -64,7 +67,10 @@ export class LastTasks {
   }
 }
 
-/** The UIDs of the pods that have a task. Leases are older than the claimed messages, so they count only in their place. */
+/**
+ * The UIDs of the pods that have a task. Leases are less current than the counts of claimed messages, so they are only
+ * a fallback.
+ */
 function busyPodsIn({ taken, leases }: DepthReading): ReadonlySet<string> {
   const busy =
     taken?.filter(({ count }) => count > 0) ?? leases.filter((each) => (each.done?.running ?? each.busy) > 0);

@@ -1,9 +1,11 @@
+// Keeps a Celery pool and a TypeScript pool from serving the same queue. A Celery worker drops a task that it does not
+// know, so it would lose the tasks that are meant for the TypeScript workers.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { PoolProblem } from '../conditions/pool-ready-facts.ts';
 
 /**
- * Why a pool must not run beside the other pools of its queues. A Celery worker drops a task that it does not know, so it
- * would lose the tasks of TypeScript workers on the same queue. The older pool keeps the queue.
+ * Returns a problem if an older pool of the other runtime serves one of this pool's queues. The older pool keeps the
+ * queue.
  */
 export function mixedRuntimes(pool: WorkerPool, others: readonly WorkerPool[]): PoolProblem | undefined {
   const rival = others.find(({ metadata, spec }) => {
@@ -19,7 +21,7 @@ export function mixedRuntimes(pool: WorkerPool, others: readonly WorkerPool[]): 
 
 type Metadata = WorkerPool['metadata'];
 
-/** Of two pools of the same second, the first by name counts as the older. */
+/** Of two pools that were created in the same second, the first by name counts as the older. */
 function isOlder(one: Metadata, other: Metadata): boolean {
   const [first, second] = [one, other].map(({ creationTimestamp, name }) => `${creationTimestamp} ${name}`);
   return (first ?? '') < (second ?? '');

@@ -1,3 +1,7 @@
+// The index keys of the operator's watch caches, like the indexers of a client-go informer. They let controllers find
+// related objects, such as the pools of a queue, without scanning all objects.
+//
+// Each namespace is a group under its own name. The names of all other groups contain a colon, which no namespace does.
 import { objectlessOriginOf } from '#core/resources/objectless-run.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -7,12 +11,10 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { meetingPoint } from '#core/routing/route-conflicts.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 
-// The groups by which objects are found without a look at all others. Each namespace is a group under its own name.
-// The names of all other groups contain a colon, which no namespace does.
 
 export function workflowGroups(workflow: Workflow): readonly string[] {
   const { metadata, status } = workflow;
-  // A canvas that is too large for its object is kept on the connection by which it came.
+  // A canvas that is too large for its object is stored on the connection through which it was sent.
   const origin = objectlessOriginOf(workflow)?.connection;
   const connections = [status?.home?.connection, ...(origin === undefined ? [] : [origin])];
   return [metadata.namespace, ...connections.map((name) => homeGroup(metadata.namespace, name))];
@@ -51,12 +53,12 @@ export function beatGroup(namespace: string): string {
   return `beat:${namespace}`;
 }
 
-/** The Workflows whose runs are stored on this connection. Without one: those that have no run yet. */
+/** The Workflows whose runs are stored on this connection. Without a connection, those that have no run yet. */
 export function homeGroup(namespace: string, connection = ''): string {
   return `home:${namespace}/${connection}`;
 }
 
-/** The TaskQueues of a namespace that have a former place. */
+/** The TaskQueues of a namespace that have `status.movedFrom`. */
 export function movedGroup(namespace: string): string {
   return `moved:${namespace}`;
 }
@@ -76,12 +78,12 @@ export function connectionGroup({ namespace, name }: ConnectionRef): string {
   return `connection:${namespace}/${name}`;
 }
 
-/** The TaskQueues of a connection that have this wire name. */
+/** The TaskQueues of a connection that have this queue name in the broker. */
 export function wireGroup({ namespace, name }: ConnectionRef, queueName: string): string {
   return `wire:${namespace}/${name}/${queueName}`;
 }
 
-/** The TaskQueues of all namespaces that have this wire name. They may share a broker. */
+/** The TaskQueues of all namespaces that have this queue name in the broker. They may share a broker. */
 export function namesakeGroup(queueName: string): string {
   return `namesake:${queueName}`;
 }

@@ -1,6 +1,7 @@
+// Minimal types for the built-in Kubernetes objects that the operator watches: Deployments and Pods. They have only the
+// fields that it reads.
 import type { KubeObject, ObjectMeta } from '#io/kube/object.ts';
 
-/** The fields that the operator reads of the cluster's own objects. */
 export interface Deployment extends KubeObject {
   readonly spec?: {
     readonly replicas?: number;

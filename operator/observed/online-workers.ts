@@ -1,3 +1,5 @@
+// Tracks in which pods of a WorkerPool a worker has come online, meaning that it has reported to the broker. Only those
+// pods count as ready, because Kubernetes reports the pods of older releases as ready as soon as their container runs.
 import type { PodFacts } from '../conditions/pool-pods.ts';
 
 interface Seen {
@@ -7,14 +9,14 @@ interface Seen {
 }
 
 /**
- * Remembers in which pods of one pool a worker has come online. Kubernetes calls the pods of older releases ready once their
- * container runs. A worker that was online once may be silent for a while, such as while its broker restarts.
+ * A pod stays online once its worker has reported. The worker may later be unresponsive for a while, such as while its
+ * broker restarts.
  */
 export class OnlineWorkers {
-  /** By pod name: true, or since when its container has been running without a worker. */
+  /** By pod name: true if online, otherwise since when its container has been running without a worker. */
   #pods: ReadonlyMap<string, true | number> = new Map();
 
-  /** The facts about the pool's pods, of which only those with a worker are ready. */
+  /** Returns the pods' facts, with those whose worker has not come online marked as not ready. */
   judge({ pods, reporting }: Seen, nowMs: number): readonly PodFacts[] {
     if (reporting === undefined) return pods;
     const next = new Map<string, true | number>();

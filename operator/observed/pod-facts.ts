@@ -1,3 +1,5 @@
+// Pure functions that read a worker Pod: whether it is scheduled, ready or finished, and why its containers fail. Pool
+// conditions and scaling use them.
 import { defined } from '#core/base/defined.ts';
 import type { PodFacts } from '../conditions/pool-pods.ts';
 import type { ContainerStatus, ObservedCondition, Pod, TerminatedState } from './observed-objects.ts';
@@ -8,7 +10,7 @@ export function workerOf({ status }: Pod): ContainerStatus | undefined {
   return statuses.find(({ name }) => name === 'worker') ?? statuses[0];
 }
 
-/** The facts about a pod that the conditions of its pool are judged by. */
+/** Extracts the facts from which the conditions of the pod's pool are computed. */
 export function podFactsOf(pod: Pod): PodFacts {
   const { metadata, status: { conditions = [] } = {} } = pod;
   const worker = workerOf(pod) ?? { name: '' };
@@ -38,7 +40,7 @@ function schedulingOf({ metadata, spec }: Pod, conditions: readonly ObservedCond
   return { isUnscheduled: true, ...defined({ schedulerMessage: scheduled.message, unscheduledSinceMs }) };
 }
 
-/** A container waits with these reasons on its usual way. */
+/** The waiting reasons of a container that is starting normally. */
 const starting: ReadonlySet<string | undefined> = new Set([undefined, 'PodInitializing', 'ContainerCreating']);
 
 function failingContainerOf(pod: Pod): PodFacts['failingContainer'] {
@@ -49,7 +51,9 @@ function failingContainerOf(pod: Pod): PodFacts['failingContainer'] {
   })[0];
 }
 
-/** One that has failed twice counts between its restarts too, so that the condition does not come and go. */
+/**
+ * A container that has failed twice also counts as failing between its restarts, so that the condition does not flap.
+ */
 function troubleOf(
   { restarts, waitingReason, waitingMessage, lastEnd }: ContainerFacts,
   isWorkerWaiting: boolean,
@@ -96,7 +100,7 @@ export function holdsNode(pod: Pod): boolean {
   return pod.spec?.nodeName !== undefined && !isEndedPod(pod);
 }
 
-/** When the pod got its node, in whole seconds. */
+/** When the pod was scheduled to its node, with a precision of one second. */
 export function heldSinceMs({ metadata, status }: Pod): number {
   const scheduled = status?.conditions?.find(({ type }) => type === 'PodScheduled');
   return msOf(scheduled?.lastTransitionTime ?? metadata.creationTimestamp) ?? 0;

@@ -1,3 +1,5 @@
+// Identifies the Celery app that each WorkerPool runs, by a digest of its image, app name and environment. The operator
+// needs the task routes of each distinct app before it starts a sent canvas.
 import { createHash } from 'node:crypto';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { PoolApps } from '#io/brokers/declared-tasks.ts';
@@ -9,7 +11,7 @@ import { isLivePod } from './pod-facts.ts';
 
 type Observed = CrewDeps['reflectors'];
 
-/** It is asked for each canvas. */
+/** A cache of `appOf`, which is called for each canvas. */
 const apps = new WeakMap<WorkerPool['spec'], string>();
 
 /** The pools that run a Celery app on a connection. */
@@ -20,7 +22,7 @@ export function celeryPoolsOn(ref: ConnectionRef, reflectors: Observed): readonl
     .filter((pool) => queuesServed(pool, ref, reflectors).length > 0);
 }
 
-/** Names the app that a pool runs. Pools with the same app have the same tasks and routes. */
+/** The id of the app that a pool runs. Pools with the same app have the same tasks and routes. */
 export function appOf({ spec }: WorkerPool): string {
   const known = apps.get(spec);
   if (known !== undefined) return known;
@@ -44,8 +46,8 @@ export function poolAppsOn(ref: ConnectionRef, reflectors: Observed): PoolApps {
 }
 
 /**
- * The pods that run the pool's present app. During a rollout the image decides. It cannot decide alone, because admission
- * may rewrite the image of a pod.
+ * The pods that run the pool's current app. During a rollout they are recognized by their image. Outside a rollout the
+ * image is not compared, because admission may rewrite the image of a pod.
  */
 export function currentPodsOf(pool: WorkerPool, { pods, deployments }: Observed): readonly Pod[] {
   const deployment = deployments.get(keyOf(pool));

@@ -1,3 +1,5 @@
+// Resolves the TaskQueue names in a WorkerPool's `spec.queues` to their connection and their names in the broker. It
+// fails if a queue is missing, or if the queues use different connections.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
@@ -5,11 +7,11 @@ import type { PoolProblem } from '../conditions/pool-ready-facts.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import { wireNameOf } from './routed-queue.ts';
 
-/** The queues that a pool serves: one connection, and wire names. */
+/** The queues that a pool serves: their one connection, and their broker names. */
 export interface PoolQueues {
   readonly ref: ConnectionRef;
   readonly queueNames: readonly string[];
-  /** Those with `inFlightRecord: Synchronous`. Absent if there are none. */
+  /** The queues with `inFlightRecord: Synchronous`. Absent if there are none. */
   readonly synchronousQueues?: readonly string[];
 }
 
@@ -18,10 +20,13 @@ interface Resolved {
   readonly queues: Result<PoolQueues, PoolProblem>;
 }
 
-/** Objects are replaced and never changed, so an answer holds as long as pool and TaskQueues are the same objects. */
+/**
+ * Cached objects are replaced and never mutated, so a result is valid while the pool and its TaskQueues are the same
+ * objects.
+ */
 const resolved = new WeakMap<WorkerPool, Resolved>();
 
-/** Like `resolvePoolQueues`, but remembers the answer: each pool is asked for whenever any other one is looked at. */
+/** Like `resolvePoolQueues`, but cached, because each pool is resolved whenever any related pool is reconciled. */
 export function queuesOfPool(
   pool: WorkerPool,
   findQueue: (name: string) => TaskQueue | undefined,

@@ -1,3 +1,5 @@
+// Finds which container images run the tasks of a TaskQueue. The result cache uses them to tell which image has
+// computed a result.
 import { podOf } from '#core/attempts/note-batch.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -6,7 +8,7 @@ import { currentPodsOf } from './pool-apps.ts';
 
 type Observed = CrewDeps['reflectors'];
 
-/** The images behind the TaskQueues of a namespace, by the names that their WorkerPools give them. */
+/** The images of the workers of a namespace's TaskQueues, under the names that their WorkerPools use. */
 export class QueueImages {
   readonly #namespace: string;
   readonly #observed: Observed;
@@ -16,12 +18,15 @@ export class QueueImages {
     this.#observed = observed;
   }
 
-  /** The images that the pools of a queue ask for. */
+  /** The images that the pools of a queue specify. */
   wanted(taskQueue: string | undefined): readonly string[] {
     return distinct(this.#poolsOf(taskQueue).map((pool) => this.#imageOf(pool)));
   }
 
-  /** The images that may have run a task which has just ended: that of its worker's pod, or else those of all pods. */
+  /**
+   * The images that may have run a task that has just ended: that of its worker's pod if known, otherwise those of all
+   * pods.
+   */
   possible(taskQueue: string | undefined, worker: string | undefined): readonly string[] {
     const pods = this.#poolsOf(taskQueue).flatMap((pool) => this.#podsOf(pool));
     const own = worker === undefined ? undefined : pods.find(({ name }) => name === podOf(worker));
@@ -41,7 +46,7 @@ export class QueueImages {
     );
   }
 
-  /** Pods that are being deleted still finish tasks. Admission may have given all pods another name for their image. */
+  /** Includes terminating pods, which still finish tasks. Admission may have rewritten the image name of all pods. */
   #podsOf(pool: WorkerPool): readonly { readonly name: string; readonly image: string }[] {
     const current = new Set(currentPodsOf(pool, this.#observed).map(imageOf));
     return this.#observed.pods.group(keyOf(pool)).map((pod) => {

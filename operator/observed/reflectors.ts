@@ -1,3 +1,5 @@
+// Starts the operator's watch caches (reflectors, like the informers of client-go) for its own resources, and for the
+// Deployments and Pods of worker pools.
 import { defined } from '#core/base/defined.ts';
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
@@ -17,7 +19,7 @@ import type { Config } from '../config.ts';
 import { poolGroups, queueGroups, scheduleGroups, workflowGroups } from './object-groups.ts';
 import type { Deployment, Pod } from './observed-objects.ts';
 
-/** Local copies of the cluster's objects. They are complete before any controller starts. */
+/** The watch caches of the cluster's objects. They are synced before any controller starts. */
 export interface Reflectors {
   readonly workflows: Reflector<Workflow>;
   readonly workflowTemplates: Reflector<WorkflowTemplate>;
@@ -30,9 +32,9 @@ export interface Reflectors {
 
 interface OpenReflectors {
   readonly reflectors: Reflectors;
-  /** Resolves when every copy is complete. */
+  /** Resolves when every cache is synced. */
   readonly synced: Promise<unknown>;
-  /** Resolves when all of them have ended, after the signal aborted. */
+  /** Resolves when all watches have stopped, after the signal aborted. */
   readonly running: Promise<unknown>;
 }
 
@@ -40,15 +42,15 @@ interface ReflectorSurroundings {
   readonly config: Pick<Config, 'watchNamespaces'>;
   readonly log: Log;
   readonly signal: AbortSignal;
-  /** If false, the copies of optional resources stay empty. Default: true. */
+  /** If false, the caches of optional resources stay empty. Default: true. */
   readonly followsOptional?: boolean;
   /** Default: the timers of the process. */
   readonly timers?: Timers;
-  /** Default: nobody observes the watches. */
+  /** Default: no metrics about the watches. */
   readonly telemetry?: Telemetry | undefined;
 }
 
-/** Starts to follow all resources that controllers read. Of Deployments and Pods, only those of worker pools. */
+/** Starts watching all resources that controllers read. */
 export function openReflectors(
   client: KubeClient,
   { config, log, signal, timers, telemetry, followsOptional = true }: ReflectorSurroundings,
@@ -106,8 +108,8 @@ export function poolKeyOf({ metadata }: KubeObject): string {
 }
 
 /**
- * The group of the one pod with this UID. Other groups have the keys of pools, which contain a slash, or namespaces.
- * Neither can contain a colon.
+ * The index group of the one pod with this UID. The other groups are pool keys and namespaces, and neither can contain
+ * a colon.
  */
 export function podUidGroup(uid: string): string {
   return `uid:${uid}`;

@@ -1,3 +1,5 @@
+// Lookups and accessors for TaskQueues in the watch cache. A queue's wire name is its name in the broker:
+// `spec.queueName`, or by default the name of the TaskQueue.
 import { valuesAboveOf } from '#core/resources/large-values.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { RoutedQueue } from '#core/routing/route-table.ts';
@@ -20,26 +22,26 @@ export function queuesOnWire(
   return taskQueues.group(wireGroup(ref, queueName));
 }
 
-/** The queue's name on the wire. */
+/** The queue's name in the broker. */
 export function wireNameOf({ metadata, spec }: TaskQueue): string {
   return spec.queueName ?? metadata.name;
 }
 
-/** A TaskQueue as routing sees it. */
+/** Converts a TaskQueue to the input of the route table. */
 export function routedQueueOf(queue: TaskQueue): RoutedQueue {
   const { connection, routes = [], tasks, largeValues } = queue.spec;
   const valuesAbove = valuesAboveOf(largeValues);
   return { name: queue.metadata.name, queueName: wireNameOf(queue), connection, routes, tasks, valuesAbove };
 }
 
-/** Whether nobody has deleted the object. */
+/** Whether the object is not being deleted. */
 export function isLive({ metadata }: KubeObject): boolean {
   return metadata.deletionTimestamp === undefined;
 }
 
 /**
- * Of two TaskQueues with the same wire name the older keeps it. If both were created in the same second, the alphabet
- * decides.
+ * Of two TaskQueues with the same wire name, the older keeps it. If both were created in the same second, they are
+ * ordered by name.
  */
 export function isOlder(one: TaskQueue, other: TaskQueue): boolean {
   return ageKey(one) < ageKey(other);
@@ -49,7 +51,7 @@ function ageKey({ metadata }: TaskQueue): string {
   return `${metadata.creationTimestamp} ${metadata.name} ${metadata.namespace}`;
 }
 
-/** The names on the wire of a connection's queues, each once. */
+/** The distinct wire names of a connection's queues. */
 export function wireNamesOf(...[reflectors, ref]: Parameters<typeof queuesOf>): readonly string[] {
   return [...new Set(queuesOf(reflectors, ref).map(wireNameOf))];
 }

@@ -1,9 +1,10 @@
+// Looks up the WorkerPools that serve given TaskQueues, in the watch cache.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { servingGroup } from './object-groups.ts';
 import type { Reflectors } from './reflectors.ts';
 import { queuesOnWire, wireNameOf } from './routed-queue.ts';
 
-/** The WorkerPools that name any of these TaskQueues, each once. */
+/** The distinct WorkerPools that list any of these TaskQueues. */
 export function poolsNaming(
   { workerPools }: Pick<Reflectors, 'workerPools'>,
   namespace: string,
@@ -12,7 +13,10 @@ export function poolsNaming(
   return [...new Set(taskQueues.flatMap((name) => workerPools.group(servingGroup(namespace, name))))];
 }
 
-/** The WorkerPools that share work on these TaskQueues: through the same wire name, and through other pools. */
+/**
+ * The WorkerPools that share work on these TaskQueues, transitively: through TaskQueues with the same broker name, and
+ * through the other queues of those pools.
+ */
 export function poolsAround(
   reflectors: Pick<Reflectors, 'workerPools' | 'taskQueues'>,
   namespace: string,

@@ -1,3 +1,4 @@
+// Matches the workers' leases in Redis to the pods of WorkerPools, to find the online workers of each queue.
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
@@ -5,7 +6,7 @@ import { isLive, queuesOnWire, wireNameOf } from './routed-queue.ts';
 import type { Reflectors } from './reflectors.ts';
 import { poolsNaming } from './serving-pools.ts';
 
-/** How many workers of WorkerPools are online for each queue of a connection, by its wire name. */
+/** How many workers of WorkerPools are online for each queue of a connection, by its broker name. */
 export function servingWorkers(
   { workerPools, taskQueues, pods }: Pick<Reflectors, 'workerPools' | 'taskQueues' | 'pods'>,
   ref: ConnectionRef,
@@ -24,7 +25,10 @@ export function servingWorkers(
   return counts;
 }
 
-/** Whether one of these workers serves a queue. It looks only at the pools of that queue, since every pool asks. */
+/**
+ * Whether one of these workers serves a queue. It examines only the pools of that queue, because it is called for every
+ * pool.
+ */
 export function hasWorker(
   reflectors: Pick<Reflectors, 'workerPools' | 'taskQueues' | 'pods'>,
   ref: ConnectionRef,

@@ -1,10 +1,13 @@
-/** A worker that has claimed messages and no longer renews its lease, although the cluster has not given up its pod. */
+/**
+ * An unresponsive worker: it holds claimed messages and no longer renews its lease, although Kubernetes has not
+ * declared its pod dead.
+ */
 export interface SilentWorker {
   readonly pod: string;
   readonly node: string;
-  /** Milliseconds since 1970. */
+  /** When it became unresponsive, in milliseconds since 1970. */
   readonly sinceMs: number;
-  /** When its messages go back to their queues, if it stays silent. Undefined while its node responds. */
+  /** When its messages will be requeued if it stays unresponsive. Undefined while its node responds. */
   readonly givenUpAtMs: number | undefined;
   readonly taskIds: readonly string[];
 }

@@ -1,3 +1,5 @@
+// Diagnoses why no worker takes messages from a stalled queue, such as that it is paused, has no WorkerPool, or its
+// pool is stuck. The status of the TaskQueue and of its Workflows shows the cause.
 import { blockersIn } from '#core/why/cause.ts';
 import { shownFault } from '#core/why/pool-stop.ts';
 import type { QueueCause } from '#core/why/shown-cause.ts';
@@ -16,8 +18,8 @@ interface Sources {
 }
 
 /**
- * Why no worker takes from a stalled queue, if a person has to do something. The numbers and conditions in the queue's
- * status are left out: other causes change too often for a status that is written seldom.
+ * Returns the cause only if a person has to act. It ignores the counts and conditions in the queue's status, because
+ * other causes change too often for a status that is rarely written.
  */
 export function causeOfStall({ reflectors, stuckPools }: Sources, onWire: StalledQueue): QueueCause | undefined {
   const queues = queuesOnWire(reflectors, onWire.ref, onWire.queueName);
@@ -30,10 +32,10 @@ export function causeOfStall({ reflectors, stuckPools }: Sources, onWire: Stalle
   return cause && { ...cause, queue: queue.metadata.name };
 }
 
-/** With these faults a pool gets no Deployment, so no pod can show that it is stuck. */
+/** With these problems a pool gets no Deployment, so no pod can show that it is stuck. */
 const ofSpec: ReadonlySet<string | undefined> = new Set(['QueueNotFound', 'QueuesWithDifferentConnections']);
 
-/** A pod that looks for a node or pulls a large image has time before it counts as a fault. */
+/** A pod that waits for a node or pulls a large image gets a grace period before it counts as a fault. */
 function faultOf(pool: PoolSeen, stuckPools: Sources['stuckPools']): PoolFault | undefined {
   const shown = shownFault(pool);
   if (ofSpec.has(shown?.reason)) return shown;

@@ -1,15 +1,16 @@
+// An observable map of the WorkerPools that cannot run the pods that they request. The WorkerPool controller writes it.
+// Other pools read it to take over the work, and queues and Workflows to explain why tasks wait.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { StuckPool, StuckVerdict } from '../conditions/pool-stuck.ts';
 
 interface Noted extends StuckPool {
-  /** The generation of the spec that was judged. A newer spec may solve the problem. */
+  /** The generation of the spec that was found stuck. A newer spec may solve the problem. */
   readonly generation: number;
 }
 
 /**
- * The pools that cannot run the pods they ask for, as their controller found them. A pool without any pod proves
- * nothing, so its verdict stays until one of its pods runs or its spec changes.
+ * A pool without any pod proves nothing, so it stays marked as stuck until one of its pods runs or its spec changes.
  */
 export class StuckPools {
   readonly #noted = new Map<string, Noted>();
@@ -35,8 +36,8 @@ export class StuckPools {
   }
 
   /**
-   * Calls the listener with the namespace of a pool that became stuck, became able to run pods, or has another number
-   * of running pods.
+   * Calls the listener with the namespace of a pool that became stuck, recovered, or has a different number of running
+   * pods.
    */
   subscribe(listener: (namespace: string) => void): () => void {
     this.#listeners.add(listener);

@@ -1,3 +1,5 @@
+// Tracks the mean task duration of each WorkerPool from its workers' reports, for autoscaling with `targetWait` and
+// `startAhead`.
 import { parseDurationMs } from '#core/base/duration.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { addWork, meanTaskMs, workSince, type WorkDone } from '#core/scaling/task-time.ts';
@@ -11,8 +13,8 @@ import { podUidGroup, poolKeyOf, type Reflectors } from './reflectors.ts';
 type Reports = ReadonlyMap<string, WorkDone>;
 
 /**
- * How long the tasks of each pool take, from what its workers report. Each worker reports everything since it started, so
- * a new operator learns it from the first reading. A pool without workers has the time that its latest decision shows.
+ * Each worker reports totals since it started, so a new leader learns the mean from the first reading. A pool without
+ * workers uses the value in its latest scaling decision.
  */
 export class TaskTimes {
   readonly #pods: Pick<Reflectors['pods'], 'group'>;
@@ -34,7 +36,7 @@ export class TaskTimes {
     });
   }
 
-  /** The mean time in milliseconds. Undefined if no task of the pool was ever seen to end. */
+  /** The mean duration in milliseconds. Undefined if no task of the pool was ever seen to end. */
   meanOf(pool: WorkerPool): number | undefined {
     const { taskTime } = pool.status?.lastDecision?.inputs ?? {};
     return meanTaskMs(this.#done.get(keyOf(pool))) ?? (taskTime === undefined ? undefined : parseDurationMs(taskTime));
@@ -50,7 +52,8 @@ export class TaskTimes {
 
   #take(connection: string, leases: readonly WorkerLease[]): void {
     const before = this.#reports.get(connection);
-    // A worker that misses one reading comes back with all that it ever did.
+    // Keep the last report of every pod that exists. A worker that misses one reading would otherwise have its totals
+    // counted again.
     const reports = new Map([...(before ?? [])].filter(([podUid]) => this.#pods.group(podUidGroup(podUid)).length > 0));
     for (const { podUid, done } of leases) {
       const [pod] = this.#pods.group(podUidGroup(podUid));
@@ -60,7 +63,7 @@ export class TaskTimes {
       const key = poolKeyOf(pod);
       if (more.workedMs <= 0 && more.ended <= 0) continue;
       this.#done.set(key, addWork(this.#done.get(key), more));
-      // The first reading has what workers did for earlier leaders, who have counted it.
+      // The first reading includes work that earlier leaders have already counted in the metrics.
       if (before !== undefined) this.#telemetry.workDone(nameOf(key), more);
     }
     this.#reports.set(connection, reports);

@@ -1,4 +1,5 @@
-// Finds out what the workers of a pool support: which version of the key rules (`perKey`, `unique`), and worker-driven runs.
+// Determines from their leases what the workers of a pool support: which version of the key rules (`perKey`, `unique`),
+// and worker-driven runs. Workers may be older than the operator.
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { conditionOf } from '#core/why/why.ts';
@@ -25,7 +26,7 @@ function reportedVersions(pods: readonly Pod[], leases: readonly WorkerLease[]):
 }
 
 /**
- * While no worker runs, the status remembers what the pool's own image supports: otherwise each new task would start all
+ * While no worker runs, status remembers what the pool's custom image supports. Otherwise each new task would start all
  * its pods. New Celery pods always get this operator's launcher.
  */
 function rememberedVersion(pool: WorkerPool): number {
@@ -37,14 +38,14 @@ function rememberedVersion(pool: WorkerPool): number {
   return status.keyRulesVersion ?? (wasTooOld ? keyRulesVersions.none : keyRulesVersions.current);
 }
 
-/** Whether all workers of a pool claim the ends of worker-driven steps. Undefined for an image of its own that has not run yet. */
+/** Whether all workers of a pool can continue worker-driven runs. Undefined for a custom image that has not run yet. */
 export function continuesCanvases(
   pool: WorkerPool,
   pods: readonly Pod[],
   leases?: readonly WorkerLease[],
 ): boolean | undefined {
   const { metadata, spec, status = {} } = pool;
-  // Without a reading of the leases, pods that run may have any release.
+  // Without a reading of the leases, the running pods may be of any release.
   if (leases === undefined && pods.length > 0) return status.continuesCanvases;
   const uids = new Set(pods.map((pod) => pod.metadata.uid));
   const own = leases?.filter(({ podUid }) => uids.has(podUid)) ?? [];

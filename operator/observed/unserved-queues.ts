@@ -1,3 +1,4 @@
+// Checks whether any WorkerPool serves a queue in the broker.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import type { Reflectors } from './reflectors.ts';
@@ -10,7 +11,7 @@ interface QueueOnWire {
 }
 
 /**
- * The TaskQueues with this wire name, if no WorkerPool serves any of them; otherwise none. Celery workers outside of
+ * The TaskQueues with this broker name if no WorkerPool serves any of them, otherwise none. Celery workers outside of
  * pools may still take the messages.
  */
 export function unservedTaskQueues(

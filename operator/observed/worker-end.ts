@@ -1,15 +1,17 @@
+// Classifies from a pod's status whether its worker was stopped deliberately or died. That decides whether the tasks
+// that it held may be to blame.
 import type { WorkerEnd } from '#io/brokers/broker.ts';
 import type { ContainerStatus, Pod, TerminatedState } from './observed-objects.ts';
 import { workerOf } from './pod-facts.ts';
 
-/** Exit codes of processes that were asked to stop, or were killed after their grace period. */
+/** Exit codes of processes that were told to stop, or were killed after their grace period. */
 export const askedExitCodes: ReadonlySet<number> = new Set([0, 137, 143]);
 
 /**
- * How the last worker of a pod ended, for a pod or worker that is gone.
+ * How the last worker of a pod ended, for a pod or worker that no longer runs.
  *
  * `Stopped`: the pod was scaled in, drained, preempted, replaced or lost with its node. Its tasks were not the reason.
- * `Died`: the kubelet evicted the pod to free memory or disk, or the container ended before it was asked to. Then a
+ * `Died`: the kubelet evicted the pod to free memory or disk, or the container exited before it was told to. Then a
  * task may be the reason.
  */
 export function workerEndOf(pod: Pod): WorkerEnd {
@@ -29,13 +31,13 @@ function endedByItself({ reason, exitCode }: TerminatedState): boolean {
   return reason === 'OOMKilled' || !askedExitCodes.has(exitCode);
 }
 
-/** Whether the worker has ended although its pod lives on. Sooner or later it will be restarted. */
+/** Whether the worker has exited although its pod still exists. Sooner or later it will be restarted. */
 export function isWorkerDown(pod: Pod): boolean {
   const container = workerOf(pod);
   return container?.state?.terminated !== undefined || waitsToStartAgain(container);
 }
 
-/** Whether the container was asked to stop before it ended. Times are whole seconds; in doubt the answer is yes. */
+/** Whether the container was told to stop before it exited. Times are whole seconds, and a tie counts as true. */
 export function wasAskedBefore({ finishedAt }: TerminatedState, { metadata, status }: Pod): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = metadata;
   // When a node shuts down or preempts a pod, it gives the reason in the pod's status.

@@ -1,3 +1,5 @@
+// Combines a pool's pods with what Redis says about their workers: how many tasks each holds, and whether it is
+// cordoned. Scale-in uses this to remove only idle pods.
 import type { LeavingPod } from '#core/scaling/scale-in.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import type { Pod } from './observed-objects.ts';
@@ -5,20 +7,23 @@ import { isLivePod, podFactsOf } from './pod-facts.ts';
 
 /** The annotation by which Kubernetes chooses the pods to remove: lowest number first. */
 export const deletionCostAnnotation = 'controller.kubernetes.io/pod-deletion-cost';
-/** The label by which a Deployment tells the pods of different templates apart. */
+/** The label by which a Deployment distinguishes the pods of different templates. */
 export const templateLabel = 'pod-template-hash';
 
-/** A pod counts as resting only if its rest lasts for at least this long: until it is asked to stop. */
+/**
+ * A pod counts as cordoned only if its cordon lasts at least this much longer, which covers the time until it is told
+ * to stop.
+ */
 const leastRestMs = 5_000;
 
 /** A pod with the number of tasks that its worker has claimed. */
 export interface WorkerPod extends LeavingPod {
   readonly object: Pod;
-  /** How long the worker still takes no tasks. */
+  /** The remaining time of the worker's cordon, during which it takes no tasks. */
   readonly restMs: number;
 }
 
-/** The live pods among these. Undefined while it is not known what workers have claimed. */
+/** Returns the live pods among these. Undefined while it is unknown what workers have claimed. */
 export function workerPodsOf(
   pods: readonly Pod[],
   { taken, leases, resting }: DepthReading,
@@ -34,7 +39,7 @@ export function workerPodsOf(
     return {
       ...{ object, uid, isReady, restMs },
       template: labels[templateLabel] ?? '',
-      // The worker process has ended, so nobody works on what it had claimed. The next one hands that back.
+      // The worker process has exited, so nothing works on what it had claimed. The next process requeues that.
       held: waitingReason === undefined ? (held.get(uid) ?? 0) : 0,
       isResting: restMs >= leastRestMs,
       canRest: !deaf.has(uid),

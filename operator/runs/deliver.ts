@@ -1,3 +1,5 @@
+// Routes a task result from Celery's result store to the run that it belongs to. The task id encodes the run, round,
+// step and attempt.
 import { decodeResultMeta, saysEnded } from '#core/celery/result-meta.ts';
 import { observeResult, observeUnreadable, type ObservedResult } from '#core/workflow/decide/observe-meta.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
@@ -8,8 +10,8 @@ import type { RunPorts } from './ports/run-ports.ts';
 type DeliveryPorts = Pick<RunPorts, 'broker' | 'log' | 'payloadLimits'>;
 
 /**
- * Hands a stored result to the run that it belongs to. It is ignored when that run is not driven here or is in another
- * round.
+ * Decodes a stored result and passes it to its run. It is ignored if this engine does not drive that run, or the run is
+ * in another round.
  */
 export function deliver(
   { id, text }: { readonly id: string; readonly text: string },
@@ -25,7 +27,10 @@ export function deliver(
   driver.observe(observation);
 }
 
-/** Reads a result again that is too large for most steps. A batch and a task of a sent canvas may return more. */
+/**
+ * Decodes a result that exceeds the default size limit again, with the limit of its step. A batch, or a task of a sent
+ * canvas, may return more.
+ */
 function byLimitOfStep(
   seen: ObservedResult,
   { id, text }: { readonly id: string; readonly text: string },

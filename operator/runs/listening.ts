@@ -1,3 +1,5 @@
+// Feeds task results to the runs of an engine. It subscribes to the result store's notifications, and because those can
+// be lost, it also sweeps every five seconds for what was missed.
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { Hearing } from '#io/results/result-store.ts';
@@ -12,7 +14,7 @@ import type { RunPorts } from './ports/run-ports.ts';
 import type { StoreClock } from './ports/store-clock.ts';
 
 const usualSweepMs = 5_000;
-/** Many runs are taken over at about the same time. One sweep, this long after the first, serves them all. */
+/** Delay of a requested sweep. Many runs are resumed at about the same time, and one sweep serves them all. */
 const takeOverMs = 100;
 
 export interface ListeningOptions {
@@ -21,12 +23,9 @@ export interface ListeningOptions {
   readonly storeClock: StoreClock;
 }
 
-/**
- * Tells the runs of an engine what became of their tasks. Announcements of results may be lost, so a sweep every five
- * seconds finds what was missed.
- */
+/** The result subscription and the sweep timer of one engine. */
 export class Listening {
-  /** Room for observations that were not decided on yet, of all runs together. */
+  /** The memory budget for unprocessed observations, shared by all runs of the engine. */
   readonly room: InboxRoom;
   readonly #ports: RunPorts;
   readonly #options: ListeningOptions;
@@ -84,14 +83,14 @@ export class Listening {
     return () => this.#unknownListeners.delete(listener);
   }
 
-  /** Wraps a router. Its first route with `isAsked` begins the listening for shutdown notices. */
+  /** Wraps a router, so that its first route with `isAsked` starts the subscription to workers' shutdown notices. */
   listeningFor(router: Router): Router {
     return this.#sweep.listening(router);
   }
 
   /**
-   * Plans one sweep for all results that were missed: those announced before their run was taken over, and those for
-   * which there was no room.
+   * Schedules one sweep for all missed results: those announced before their run was resumed, and those that did not
+   * fit into the inbox budget.
    */
   sweepSoon(): void {
     if (this.#isSweepAsked) return;
@@ -102,7 +101,7 @@ export class Listening {
     });
   }
 
-  /** Takes in an announced result. If there is no room for it, a sweep finds it later. */
+  /** Handles an announced result. If it does not fit into the inbox budget, a sweep finds it later. */
   #hear(id: string, text: string): void {
     if (!this.#options.drivers.has(decodeTaskId(id)?.run48 ?? ''))
       for (const listener of this.#unknownListeners) listener(id);

@@ -1,10 +1,11 @@
+// Detects that Redis has lost the state of live runs, for example after a failover. A run that only waits writes
+// nothing, so it would not notice the loss by itself.
 import type { RunStore } from '#io/runs/run-store.ts';
 import type { DrivenRun } from './run/driven-run.ts';
 
 /**
- * Finds runs whose revision in the store is lower than the one it acknowledged, or is gone, and makes them read the
- * store again. A run that only waits writes nothing, so it would not notice the loss by itself. Throws
- * `RunStoreUnavailable`.
+ * Finds the runs that are missing from the store, or whose stored revision is lower than the acknowledged one, and
+ * makes them reload. Throws `RunStoreUnavailable`.
  */
 export async function doubtLost(drivers: readonly DrivenRun[], store: Pick<RunStore, 'revisions'>): Promise<void> {
   const known = drivers.map(({ run }) => run.rev);

@@ -1,3 +1,6 @@
+// The engine that drives all Workflow runs stored in one connection's Redis. The Workflow controller calls `begin` to
+// start or resume a run, and gets its `RunDriver`. The engine owns what the runs share: fencing tokens, the result
+// subscription, backpressure and the cache.
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
@@ -26,7 +29,7 @@ import { Window } from './window/window.ts';
 import { stopAll, stopStored } from './stopping/withdraw.ts';
 import { SharedCalls } from './cache/shared-calls.ts';
 
-/** What a controller tells the engine to begin a run. */
+/** What a controller passes to the engine to begin a run. */
 export interface RunOrder {
   readonly uid: string;
   readonly plan: Plan;
@@ -36,27 +39,27 @@ export interface RunOrder {
   readonly settings: RunSettings;
   /**
    * Set when the Workflow's status says that the run has begun before. Such a run is found or recovered, never created
-   * anew.
+   * again.
    */
   readonly shown?: ShownRun | undefined;
   /** What an earlier engine of this operator knew of the run. */
   readonly remembered?: RememberedRun | undefined;
-  /** Messages of a further round wait until `RunDriver.release` names it. Default false. */
+  /** Whether the messages of a later round wait until `RunDriver.release` names that round. Default: false. */
   readonly notesRounds?: boolean;
-  /** Called when there may be something new to show. */
+  /** Called when the run's status may have changed. */
   readonly onChange: () => void;
 }
 
 export interface Adoption {
-  /** The run is only stored for its readers. Default false. */
+  /** Whether the run has ended, and is stored only so that it can be read. Default: false. */
   readonly hasEnded?: boolean;
   /** When its running tasks were sent, for metrics and traces. */
   readonly sentTimes?: SentTimes;
 }
 
 /**
- * Drives all runs of one home. News about a task may arrive twice or never. The deciding script lets nothing take
- * effect twice, and a sweep finds what was missed.
+ * A result may arrive twice or never. The script that advances a run lets nothing take effect twice, and a sweep finds
+ * what was missed.
  */
 export class RunEngine {
   readonly ports: RunPorts;
@@ -68,14 +71,14 @@ export class RunEngine {
   readonly #listening: Listening;
   readonly #scheduledTasks = new ScheduledTasks();
   readonly #narrowTurns = new NarrowTurns();
-  /** Of the adopted runs that have not begun here yet, by UID. */
+  /** The sent times of adopted runs that have not begun here yet, by UID. */
   readonly #sentTimes = new Map<string, SentTimes>();
   readonly #givenIds = new GivenIds();
   readonly #revokes: ClientRevokes;
   readonly #sharedCalls: SharedCalls;
   /**
-   * UIDs of runs that were registered before this engine opened and that it has not begun yet. Undefined until it is
-   * open.
+   * The UIDs of runs that were registered before this engine opened, and that it has not resumed yet. Undefined until
+   * it is open.
    */
   #untaken: Set<string> | undefined;
   #isClosed = false;
@@ -112,19 +115,22 @@ export class RunEngine {
     return this.#givenIds.encodedIdOf(id) ?? id;
   }
 
-  /** The time by the clock of the runs' Redis. */
+  /** The current time on the clock of the runs' Redis. */
   storeNowMs(): number {
     return Math.floor(this.#storeClock.nowMs());
   }
 
-  /** Calls `listener` with the id of each announced result or note whose run is not driven here. Returns how to stop that. */
+  /**
+   * Calls `listener` with the id of each announced result or attempt event whose run is not driven here. Returns a
+   * function that unsubscribes.
+   */
   onUnknownRun(listener: (id: string) => void): () => void {
     return this.#listening.onUnknownRun(listener);
   }
 
   /**
-   * Stores a run that has begun elsewhere, so that `begin` finds it. If the store has it, an earlier try has put it there.
-   * Throws `RunStoreUnavailable`, and `NotBegun` when another operator leads.
+   * Stores a run that began elsewhere, so that `begin` finds it. If the store already has it, an earlier call put it
+   * there. Throws `RunStoreUnavailable`, and `NotBegun` when another operator leads.
    */
   async adopt(stored: StoredRun, { hasEnded = false, sentTimes = [] }: Adoption = {}): Promise<void> {
     const { store, isLeading } = this.ports;
@@ -139,7 +145,7 @@ export class RunEngine {
     else if (sentTimes.length > 0) this.#sentTimes.set(key.uid, sentTimes);
   }
 
-  /** Takes all shards, also from another operator, and begins to listen for results. Throws `RunStoreUnavailable`. */
+  /** Takes all shards, even from another operator, and subscribes to results. Throws `RunStoreUnavailable`. */
   async open(): Promise<void> {
     await this.#shards.takeAll();
     await this.#storeClock.measure();
@@ -217,7 +223,7 @@ export class RunEngine {
     return this.#byUid.values();
   }
 
-  /** Whether this run is driven, or was left by an earlier leader and is still to be taken over. */
+  /** Whether this run is being driven, or was left by an earlier leader and is still to be resumed. */
   has(uid: string): boolean {
     return this.#byUid.has(uid) || this.#untaken?.has(uid) === true;
   }
@@ -231,25 +237,28 @@ export class RunEngine {
   }
 
   /**
-   * Due messages that the window holds back, by the queue's name on the wire. Undefined until all earlier runs were
-   * taken over.
+   * The number of due messages that backpressure holds back, by the queue's name on the wire. Undefined until all
+   * earlier runs have been resumed.
    */
   heldBack(): ReadonlyMap<string, number> | undefined {
     return this.#untaken === undefined || this.#untaken.size > 0 ? undefined : this.#window.heldBack();
   }
 
-  /** Tasks whose time has not come, by queue. Undefined until all earlier runs were taken over. */
+  /** The number of tasks that are not due yet, by queue. Undefined until all earlier runs have been resumed. */
   scheduled(): ReadonlyMap<string, number> | undefined {
     return this.#untaken === undefined || this.#untaken.size > 0 ? undefined : this.#scheduledTasks.count();
   }
 
-  /** Takes in a reading of the broker: for each queue, the messages that wait for a worker, whoever sent them. */
+  /**
+   * Passes a reading of the broker to backpressure: for each queue, the messages that wait for a worker, whoever sent
+   * them.
+   */
   noteWaiting(waiting: ReadonlyMap<string, number>, lines: Parameters<Window['noteLines']>[0] = new Map()): void {
     this.#window.noteLines(lines);
     for (const [queue, count] of waiting) this.#window.noteWaiting(queue, count);
   }
 
-  /** Every run that waits for a route looks for one again. Returns the number of all runs. */
+  /** Makes every run that waits for a route retry. Returns the total number of runs. */
   reroute(): number {
     for (const driver of this.#byRun48.values()) if (driver.run.blocked !== undefined) driver.schedule();
     return this.#byRun48.size;
@@ -265,12 +274,12 @@ export class RunEngine {
   }
 
   /**
-   * Stops and ends a run whose Workflow was deleted. Messages that wait are taken back and running tasks are asked to
-   * stop, as far as the broker answers.
+   * Stops and ends a run whose Workflow was deleted. Waiting messages are withdrawn and running tasks are revoked, as
+   * far as the broker responds.
    */
   async withdraw(driver: RunDriver): Promise<void> {
     driver.stop({ reason: 'Deleted', message: 'the Workflow was deleted' });
-    // A turn that is under way may still publish messages. They have to be taken back as well.
+    // A pass that is in progress may still publish messages. They must be withdrawn as well.
     await driver.ended();
     await stopAll(outstandingOf(driver), this.ports);
     if (driver.run.plan.sent !== undefined) await driver.run.givenEnds.storeAll();
@@ -284,10 +293,10 @@ export class RunEngine {
   }
 
   /**
-   * Ends a registered run that no Workflow asks for any more. It is not known which queues its messages are in, so they
-   * are taken back from any of `queues` (names on the wire). The keys of an ended run expire after seven days. While a
-   * broker does not answer for messages of the run's outbox, the run stays registered and keeps its keys, for a later
-   * call. Throws `RunStoreUnavailable`.
+   * Ends a registered run that no longer has a Workflow. Its queues are unknown, so its messages are withdrawn from any
+   * of `queues` (names on the wire). The keys of an ended run expire after seven days. While the broker for its outbox
+   * messages does not respond, the run stays registered and keeps its keys, for a later call. Throws
+   * `RunStoreUnavailable`.
    */
   async endForgotten(key: RunKey, queues: readonly string[]): Promise<void> {
     const stored = await this.ports.store.read(key);
@@ -297,7 +306,7 @@ export class RunEngine {
     this.#sentTimes.delete(key.uid);
   }
 
-  /** Stops driving a run and leaves it in the store as it is. `begin` takes it up again. */
+  /** Stops driving a run and leaves it in the store as it is. `begin` resumes it. */
   forget(driver: RunDriver): void {
     driver.close();
     this.#givenIds.release(driver.run);

@@ -1,4 +1,5 @@
-// Hands the live small runs of an operator of 0.4.0 to the engine, as fast as that has capacity for them.
+// Upgrade path from release 0.4.0, which stored small runs of sent canvases in another format. Moves the live ones to
+// the engine, as fast as the engine has capacity for them.
 import type { Canvas } from '#core/canvas/element.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
@@ -34,7 +35,10 @@ export class ReleasedRuns {
     this.#capacity = capacity;
   }
 
-  /** Looks at the next runs. Those with a task in flight go at once: their number is bounded, and results await them. */
+  /**
+   * Adopts the next batch of runs. Those with a task in flight are adopted at once: their number is limited, and their
+   * results are waiting.
+   */
   async scan(): Promise<void> {
     if (!this.#isLedgerCleared) await this.#store.clearSmallLedger();
     this.#isLedgerCleared = true;
@@ -63,7 +67,7 @@ export class ReleasedRuns {
     const { shelf, reflectors, engine } = this.#scope;
     const [{ name, uid }, workflow, state] = [record, parseRun(record.head, record.spec), parseSmallState(record)];
     if (workflow === undefined || state === undefined) return false;
-    // An old backup has the records of runs that have got their Workflows since.
+    // A restored backup may have the records of runs that have been promoted to Workflows since.
     if (reflectors.workflows.get(`${workflow.metadata.namespace}/${name}`)?.status?.runUid === uid)
       return shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
     const plan = sentPlanOf(workflow, canvasOf(workflow, record));

@@ -1,4 +1,5 @@
-// What the parts that look after a connection's worker-driven runs share, for as long as its engine is open.
+// The dependencies shared by the classes that start, audit and take over a connection's worker-driven runs (small
+// canvases whose workers send each next step themselves). A scope lasts as long as the connection's engine is open.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';

@@ -1,5 +1,6 @@
-// Starts the small canvases that the operator takes from a queue. It acts as their sender: it adds the record, and then
-// publishes the first messages. After a crash in between, the audit finds the messages missing and the engine sends them.
+// Starts the small canvases that the operator takes from a queue, as worker-driven runs where possible. It acts as
+// their sender: it adds the record in Redis, and then publishes the first messages. After a crash in between, the audit
+// finds the messages missing and the engine publishes them.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { errorText } from '#core/base/error-text.ts';
@@ -28,7 +29,7 @@ import type { RunAudit } from './run-audit.ts';
 
 export interface QueuedCanvas {
   readonly queue: TaskQueue;
-  /** The run that it would have in the engine. */
+  /** The run that the canvas would have in the engine. */
   readonly run: ObjectlessRun;
   readonly small: SmallCanvas;
   readonly isEngineFull: boolean;
@@ -43,7 +44,9 @@ interface Routes {
 
 export class CanvasStarter {
   readonly #audit: RunAudit;
-  /** The first messages that are published at the same moment, by queue. A refusal then concerns no other queue. */
+  /**
+   * The first messages that are published in the same tick, batched by queue, so that a refusal affects no other queue.
+   */
   readonly #batches = new Map<string, { readonly entries: OutboxEntry[]; readonly sent: Promise<void> }>();
   #routes: Routes | undefined;
 
@@ -56,7 +59,9 @@ export class CanvasStarter {
     this.#routes = undefined;
   }
 
-  /** Resolves to whether the canvas is stored, also if it was before. If not, it is for the engine. */
+  /**
+   * Resolves to whether the canvas is stored, now or by an earlier call. If not, the caller must give it to the engine.
+   */
   async start(canvas: QueuedCanvas): Promise<boolean> {
     const { queue, run, small } = canvas;
     const spec = run.spec as WorkflowSpec;
@@ -102,7 +107,7 @@ export class CanvasStarter {
     return true;
   }
 
-  /** A canvas for which the engine has no capacity waits in Redis, so that it blocks none behind it. */
+  /** A canvas for which the engine has no capacity waits in Redis, so that it does not block those behind it. */
   async #admitOrDefer(canvas: QueuedCanvas): Promise<boolean> {
     const { run, isEngineFull, addToEngine } = canvas;
     const { scope, capacity, blockedQueues } = this.#audit;

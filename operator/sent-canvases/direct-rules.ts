@@ -1,4 +1,5 @@
-// Keeps the rules by which clients send small canvases straight to their workers (`core/sent-canvases/direct-rule.ts`).
+// Maintains in Redis, for each TaskQueue that takes canvases, the rule that lets clients send small canvases straight
+// to their workers, bypassing the operator (`core/sent-canvases/direct-rule.ts`).
 import { errorText } from '#core/base/error-text.ts';
 import type { DeclaredOptions } from '#core/from-celery/declared-options.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -12,7 +13,10 @@ import { poolAppsOn } from '../observed/pool-apps.ts';
 import { queuesOf, routedQueueOf, wireNameOf } from '../observed/routed-queue.ts';
 import { allowsWorkerDriver, drivenQueuesOf } from './driven-queues.ts';
 
-/** A rule is stored again after this time, in case Redis has lost it. The workers are then asked about their tasks again. */
+/**
+ * A rule is stored again after this time, in case Redis has lost it. The workers are then queried about their tasks
+ * again.
+ */
 const RULE_REFRESH_MS = 30_000;
 /** A queue is reconciled for each batch of canvases, and its rule is compared at most this often. */
 const MIN_INTERVAL_MS = 250;
@@ -23,7 +27,7 @@ interface Kept {
   /** What was stored last, and when. Empty for no rule. */
   text: string | undefined;
   storedAtMs: number;
-  /** The latest wish that is not carried out yet. */
+  /** The latest requested update that has not been applied yet. */
   next: { readonly ports: CanvasPorts | undefined } | undefined;
   isBusy: boolean;
   cancelTimer: () => void;
@@ -34,7 +38,7 @@ export class DirectRules {
   readonly #wake: (key: string) => void;
   readonly #kept = new Map<string, Kept>();
 
-  /** `wake` has the TaskQueue of this key reconciled. */
+  /** `wake` queues the TaskQueue with this key for reconciliation. */
   constructor(deps: ControllerDeps, wake: (key: string) => void) {
     this.#deps = deps;
     this.#wake = wake;
@@ -99,7 +103,7 @@ export class DirectRules {
     [kept.text, kept.storedAtMs] = [text, nowMs];
   }
 
-  /** Undefined if workers continue canvases in none of the queues. */
+  /** Undefined if no queue has workers that can continue canvases. */
   async #ruleOf(queue: TaskQueue, ports: CanvasPorts): Promise<StoredRule | undefined> {
     const [{ reflectors }, { ref }] = [this.#deps, ports.connection];
     const queues = queuesOf(reflectors, ref);
@@ -117,7 +121,9 @@ export class DirectRules {
     };
   }
 
-  /** Leaves out the tasks whose app has changed and not answered yet. */
+  /**
+   * The options that the apps declare for their tasks. Leaves out tasks whose app has changed and has not replied yet.
+   */
   async #declared(queues: readonly TaskQueue[], { canvases, connection }: CanvasPorts): Promise<DeclaredOptions> {
     const apps = poolAppsOn(connection.ref, this.#deps.reflectors);
     const answer = await canvases.declaredTasks(RULE_REFRESH_MS, apps).catch(() => undefined);

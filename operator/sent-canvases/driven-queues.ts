@@ -1,4 +1,5 @@
-// Finds the queues whose workers may continue canvases by themselves.
+// Finds the TaskQueues that can take part in worker-driven runs: those whose workers can send a canvas's next step
+// themselves, and that use no option which only the engine implements.
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
@@ -7,7 +8,7 @@ import { queuesWithOwnResults } from '../observed/own-results.ts';
 import { appOf } from '../observed/pool-apps.ts';
 import { isLive } from '../observed/routed-queue.ts';
 
-/** By the names of these TaskQueues. `pools` are all those of their namespace. */
+/** Keyed by the names of the TaskQueues. `pools` are all WorkerPools of their namespace. */
 export function drivenQueuesOf(
   queues: readonly TaskQueue[],
   pools: readonly WorkerPool[],
@@ -41,7 +42,7 @@ function needsEngine({ metadata, spec, status }: WorkerPool): boolean {
   return !continues || spec.acks === 'Early' || spec.autoscaling?.startAhead !== undefined;
 }
 
-/** Whether workers may drive the canvases that come in this queue. Only the engine counts the runs that are running. */
+/** Whether workers may drive the canvases that are sent to this queue. Only the engine can enforce `maxRunning`. */
 export function allowsWorkerDriver({ spec: { canvases } }: TaskQueue): boolean {
   return canvases !== undefined && canvases.driver !== 'Operator' && canvases.maxRunning === undefined;
 }

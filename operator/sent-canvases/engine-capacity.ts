@@ -1,6 +1,6 @@
-// Backpressure for the small canvases of a connection that need the engine. A run takes some 30 KB of the operator's memory
-// there, so those beyond its capacity wait in Redis. Each queue may always have some runs in the engine, so that runs which
-// wait for one queue never block those of another.
+// Admission control for the small canvases of a connection that need the engine. A run takes about 30 KB of the
+// operator's memory there, so runs beyond its capacity wait in Redis. Each queue may always have some runs in the
+// engine, so that runs which wait for one queue never block those of another.
 import type { BacklogEntry } from '#io/sent-canvases/record-store.ts';
 import type { LiveShelf } from '../objectless/live-shelf.ts';
 
@@ -22,13 +22,16 @@ export class EngineCapacity {
   /** The runs that use the reserve of each queue. */
   readonly #onReserve = new Map<string, Set<string>>();
 
-  /** `hasCapacity`: whether the operator has memory for so many more runs. */
+  /** `hasCapacity` returns whether the operator has memory for `more` additional runs. */
   constructor(shelf: Pick<LiveShelf, 'runs'>, hasCapacity: (more: number) => boolean) {
     this.#shelf = shelf;
     this.#hasCapacity = hasCapacity;
   }
 
-  /** Call `arrived` afterwards if this returns true. `isFull`: another bound of the engine is reached. */
+  /**
+   * Decides whether a run may enter the engine. If so, call `arrived` afterwards. `isFull` means that another limit of
+   * the engine is reached.
+   */
   admit({ queue, name, dueAtMs }: BacklogEntry, nowMs: number, isFull = false): boolean {
     const more = this.#arriving.size + 1;
     const isAdmitted =

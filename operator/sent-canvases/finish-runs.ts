@@ -1,5 +1,6 @@
-// Concludes worker-driven runs whose steps have all succeeded: counts them, records a sample in the history, and deletes
-// the results that Celery would not have kept. The record stays, and readers make the status from it.
+// Concludes worker-driven runs whose steps have all succeeded: counts them in metrics, records a sample in the history,
+// and deletes the results that Celery would not have kept. The run's record stays in Redis, and readers derive the
+// status from it.
 import { parseDurationMs } from '#core/base/duration.ts';
 import { secondsToKeepOwn } from '#core/celery/result-expiry.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
@@ -30,7 +31,7 @@ import { withStatus } from './take-over.ts';
 export interface Unfinished {
   /** The last results of these runs are not stored yet. */
   readonly waiting: readonly RunRecord[];
-  /** The engine has to conclude these, because their result cannot be made here. */
+  /** The engine must conclude these, because their result cannot be built here. */
   readonly forEngine: readonly RunRecord[];
 }
 
@@ -49,8 +50,8 @@ export class RunFinisher {
   }
 
   /**
-   * Call it now and then also without records, to drop finished ones. Until `fullAtMs` a worker may have waited with its
-   * result for memory in Redis. Throws what the stores throw.
+   * Finishes the complete runs. Call it periodically even without records, to drop finished ones. Until `fullAtMs`, a
+   * worker may have been unable to store its result because Redis was full. Throws what the stores throw.
    */
   async finish(complete: readonly RunRecord[], nowMs: number, fullAtMs: number): Promise<Unfinished> {
     const { store, engine, history } = this.#scope;

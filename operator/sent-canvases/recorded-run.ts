@@ -1,5 +1,5 @@
-// Turns the record of a worker-driven run into the Workflow that it would have, with its plan and its state. The operator
-// calls it for a takeover and for the history, and the data API to show the run.
+// Converts the Redis record of a worker-driven run into the Workflow that it would have, with its plan and its state.
+// The operator uses this for takeovers and for the history, and the data API to show the run.
 import { decodeNote } from '#core/attempts/attempt-note.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
@@ -39,11 +39,14 @@ export interface TranslatedRun {
   /** Without a status. */
   readonly workflow: ObjectlessRun;
   readonly plan: Plan;
-  /** The packed canvas, if it hides arguments. */
+  /** The offloaded canvas in packed form, if it has hidden arguments. */
   readonly apart: string | undefined;
 }
 
-/** Needs a record with its message. Undefined if that is no canvas with the recorded steps: any client may have written it. */
+/**
+ * The record must include its message. Undefined if that is not a canvas with the recorded steps, which is possible
+ * because any client may have written it.
+ */
 export function translateRecord(record: RunRecord, place: ReadingContext): TranslatedRun | undefined {
   const { ref, queues, servesHighestFirst } = place;
   const { uid, name, message, declared = {}, sentAtMs: nowMs, isOwed } = record;
@@ -72,12 +75,12 @@ export interface ResultReading {
 /** Enough for a result that a status shows, and for a failure with its traceback. */
 export const SHOWN_BYTES = limits.shownResultBytes + 64 * 1024;
 
-/** What the results and the notes of a run's steps say. Throws what the result store throws. */
+/** Reads the results and attempt events of a run's steps. Throws what the result store throws. */
 export async function observeSteps(record: RunRecord, reading: ResultReading): Promise<StepObservation[]> {
   return (await observeRuns([record], reading))[0] ?? [];
 }
 
-/** The same for several runs, in two calls. */
+/** Like `observeSteps` for several runs, in two calls of the store. */
 export async function observeRuns(
   records: readonly RunRecord[],
   { results, maxBytes }: ResultReading,
@@ -93,7 +96,10 @@ export async function observeRuns(
   return records.map((record) => observationsOf(record, (id) => texts.get(id) ?? '', maxBytes));
 }
 
-/** The copies under the encoded ids go when the run has finished. Until then the client may forget its own. */
+/**
+ * The id under which a step's result is read. The copies under the encoded ids are deleted when the run has finished.
+ * Until then they are preferred, because the client may `forget()` its own.
+ */
 function resultIdOf({ uid, owner }: RunRecord, step: RecordedStep): string {
   return owner === 'Finished' ? wireIdOf(uid, step) : encodedIdOf(uid, step.step);
 }
@@ -112,7 +118,7 @@ function observationsOf(record: RunRecord, textOf: (id: string) => string, maxBy
     const note = decodeNote(textOf(noteIdOf(record, each)));
     const seen = result === undefined ? [] : [{ ...defined({ worker: note?.worker }), ...result.observation }];
     const hasEnded = seen.some((news) => news.seen === 'Succeeded' || news.seen === 'Failed');
-    // A note of an end may be older than the result, and the engine compares the two itself.
+    // An end event is ignored: it may be older than the result, and the engine compares the two itself.
     if (hasEnded || note === undefined || !goesOn(note)) return seen;
     return [
       ...seen,
@@ -145,7 +151,10 @@ export function stateOfRecord(
   return { ...recordedState({ record, plan, ...facts }), plan, queues: names };
 }
 
-/** The status of a run that has succeeded. Its result is where its client reads it, because it has no further copy. */
+/**
+ * The status of a run that has succeeded. It names the id under which the client reads the result, because there is no
+ * other copy.
+ */
 export function finishedStatus(record: RunRecord, state: StoredWithPlan, showResult: boolean): WorkflowStatus {
   const options = { nowMs: lastClaimAtMs(record), showResult, isConcluded: true };
   const { resultTaskId: _, ...status } = statusOfStored(state, options);

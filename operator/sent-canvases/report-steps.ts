@@ -1,4 +1,4 @@
-// Reports the steps that workers have driven to the operator's metrics and traces, as the engine does for its own.
+// Records metrics and trace spans for the steps of worker-driven runs, as the engine does for the runs that it drives.
 import { run48Of } from '#core/base/task-id.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { encodedIdOf, isSent, sentAtMsOf, type RunRecord } from '#core/sent-canvases/run-record.ts';
@@ -32,7 +32,7 @@ interface TracedRun {
   readonly state: StoredWithPlan;
 }
 
-/** Adds a span for each step that has ended. Returns the trace, or undefined if nobody collects it. */
+/** Adds a span for each step that has ended. Returns the trace, or undefined if tracing is off. */
 export function traceSteps({ record, workflow, state }: TracedRun, { tracing }: RunPorts): RunTrace | undefined {
   const trace = RunTrace.of(settingsOf(workflow), run48Of(record.uid), tracing);
   if (trace === undefined) return undefined;

@@ -1,6 +1,8 @@
-// Audits the worker-driven runs of one connection, for as long as its engine is open. Workers flag the runs that have ended
-// or need the engine, and a scan visits all others at a fixed rate, so the cost does not grow with the runs that wait.
-// Every decision follows from the record alone, so any flag may be lost and any step repeated.
+// Audits the worker-driven runs of one connection (small canvases whose workers send each next step themselves): it
+// concludes those that have succeeded, and moves those that failed or stalled to the engine. Workers flag the runs that
+// have ended or need the engine, and a scan visits all others at a fixed rate, so the cost does not grow with the
+// number of waiting runs. Every decision follows from the run's record alone, so any flag may be lost and any step
+// repeated.
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
@@ -17,7 +19,7 @@ import { RunFinisher } from './finish-runs.ts';
 import { RunInspector } from './run-inspector.ts';
 import { cancel, takeOver, type RunChange } from './take-over.ts';
 
-/** So many live runs are visited by each scan, twice a second. */
+/** The number of live runs that each scan visits. Scans run twice a second. */
 const SCAN_BATCH_SIZE = 100;
 /** Most runs end before anybody could read their progress, and are never inspected. */
 const INSPECT_AFTER_MS = 1_000;
@@ -29,7 +31,7 @@ const SCANS_BETWEEN_TRIMS = 4;
 const SCANS_BETWEEN_SETTINGS = 60;
 
 export interface AuditOptions extends AuditScope {
-  /** Whether the operator has memory for so many more runs in the engine. */
+  /** Whether the operator has memory for `more` additional runs in the engine. */
   readonly hasCapacity: (more: number) => boolean;
 }
 
@@ -39,9 +41,9 @@ export class RunAudit {
   readonly inspector: RunInspector;
   readonly released: ReleasedRuns | undefined;
   counts: RecordCounts = { live: 0, total: 0, done: 0 };
-  /** The oldest live runs that are owed a Workflow, by TaskQueue. */
+  /** The oldest live runs that were promised a Workflow, by TaskQueue. */
   owed: Poll['owed'] = new Map();
-  /** The queues whose runs wait for the engine. New ones must not pass them. */
+  /** The queues whose runs wait for the engine. New runs must not overtake them. */
   readonly blockedQueues = new Set<string>();
   readonly #finisher: RunFinisher;
   readonly #takingOver = new Map<string, Promise<boolean>>();
@@ -49,7 +51,7 @@ export class RunAudit {
   #hints = new Set<string>();
   #scans = 0;
   #offset = 0;
-  /** When a Redis of the connection was last seen to be full, by the clock of the store. */
+  /** When a Redis of the connection was last seen to be full, on the clock of the store. */
   #fullAtMs = -Infinity;
   #lastPass: Promise<unknown> = Promise.resolve();
   #cancelTimer: (() => void) | undefined;
@@ -76,9 +78,9 @@ export class RunAudit {
     await this.#queuePass(SCAN_BATCH_SIZE);
   }
 
-  /** Hands a run to the engine, however full that is. Resolves to false if the run has no record. */
+  /** Moves a run to the engine, however full that is. Resolves to false if the run has no record. */
   takeOver(name: string, change?: RunChange): Promise<boolean> {
-    // A change must not be lost to a takeover that is under way, so it waits and then finds no record.
+    // A change must not be lost to a takeover in progress, so it waits for that one and then finds no record.
     const earlier = this.#takingOver.get(name)?.catch(() => false) ?? Promise.resolve(false);
     const taking = earlier
       .then(async () => (await takeOver(name, this.scope, change)) || (this.released?.takeOver(name, change) ?? false))
@@ -87,7 +89,7 @@ export class RunAudit {
     return taking;
   }
 
-  /** Counts a run that the operator has just added, so that no later canvas gets a Workflow before it. */
+  /** Records a run that the operator has just added, so that no later canvas gets a Workflow before it. */
   noteAdded(run: ObjectlessRun): void {
     const queue = sentCanvasOf(run)?.queue ?? '';
     if (run.objectless.isOwed === true && !this.owes(queue))
@@ -98,12 +100,12 @@ export class RunAudit {
     return (this.owed.get(taskQueue)?.length ?? 0) > 0;
   }
 
-  /** Has the next pass read this run, given by its name or its 48 bits. */
+  /** Makes the next pass read this run, identified by its name or its 48-bit id. */
   hint(run: string): void {
     if (this.#hints.size < MAX_HINTS) this.#hints.add(run);
   }
 
-  /** Hands the run of this task to the engine in the background, if it is worker-driven. */
+  /** Starts the takeover of the run with this 48-bit id in the background, if the run is worker-driven. */
   takeOverRunOf(run48: string): void {
     void this.scope.store.records
       .read([run48])
@@ -117,7 +119,7 @@ export class RunAudit {
     for (const stop of this.#stops) stop?.();
   }
 
-  /** A result may be the last of its run. A note says that a task has been running for a while. */
+  /** A result may be the last of its run. An attempt event means that a task has been running for a while. */
   #onResult(id: string): void {
     const fields = decodeTaskId(id);
     if (fields?.kind === 'Record') this.hint(fields.run48);
@@ -134,7 +136,7 @@ export class RunAudit {
     this.#cancelTimer ??= this.scope.timers.after(delayMs, () => {
       void this.#lastPass.then(() => {
         this.#cancelTimer = undefined;
-        // The next scan meets the same failure, and reports it.
+        // The next scan hits the same failure, and reports it.
         return this.#queuePass(0).catch(() => undefined);
       });
     });
@@ -169,7 +171,7 @@ export class RunAudit {
     for (const record of [...runs('Finish'), ...runs('Cancel'), ...ending, ...continuing])
       this.inspector.forget(record);
     await this.#inBatches(runs('Cancel'), ({ name }) => this.takeOver(name, cancel));
-    // Without a TaskQueue the next leader would not open the connection, so then no run may wait.
+    // Without a TaskQueue the next leader would not open the connection, so no run may stay waiting.
     if (queues.size === 0)
       await this.#inBatches([...ending, ...continuing, ...runs('Deferred')], ({ name }) => this.takeOver(name));
     await this.#drain(poll);
@@ -184,7 +186,7 @@ export class RunAudit {
     if (poll.hasMore) this.#passSoon(0);
   }
 
-  /** Returns the runs that the engine has to conclude. */
+  /** Finishes complete runs, and returns those that the engine must conclude. */
   async #finish(complete: readonly RunRecord[], nowMs: number): Promise<readonly RunRecord[]> {
     const { waiting, forEngine } = await this.#finisher.finish(complete, nowMs, this.#fullAtMs);
     for (const { name } of waiting) this.hint(name);

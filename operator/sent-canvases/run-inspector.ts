@@ -1,5 +1,5 @@
-// Looks at the steps in flight of worker-driven runs that have lasted for a while. It finds the runs that have stalled, adds
-// up how long each has worked, and tells clients the progress.
+// Inspects the steps in flight of worker-driven runs that have lasted for a while, on behalf of `RunAudit`. It finds
+// the runs that have stalled, adds up how long each has had a task running, and stores their progress for clients.
 import { decodeNote } from '#core/attempts/attempt-note.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { errorText } from '#core/base/error-text.ts';
@@ -14,38 +14,43 @@ import type { AuditScope } from './audit-scope.ts';
 
 /** A step counts as stalled when it still has no message or no claim after this long. */
 const STALLED_AFTER_MS = 2_000;
-/** A search reads a whole queue. The next one waits for at least this long, and for many times as long as the last took. */
+/**
+ * Minimum interval between searches, because a search reads a whole queue. The interval also grows with the duration of
+ * the last search.
+ */
 const SEARCH_INTERVAL_MS = 3_000;
 const SEARCH_PAUSE_FACTOR = 30;
 const MAX_SEARCH_INTERVAL_MS = 30_000;
-/** The runs that were visited longest ago are forgotten beyond this number. */
+/** Maximum number of tracked runs. Beyond it, the least recently visited are forgotten. */
 const MAX_WATCHED = 10_000;
 
-/** What is remembered of a run between two visits. A new leader begins without it. */
+/** What is remembered of a run between two visits. A new leader starts without it. */
 export interface Watch {
   readonly name: string;
   readonly taskQueue: string;
   readonly sentAtMs: number;
-  /** The number of claims at the last visit. Any new claim ends a suspicion. */
+  /** The number of claims at the last visit. Any new claim clears the suspicion. */
   claims: number;
   suspectSinceMs: number | undefined;
-  /** For how long a task of it was known to run, and up to when that is counted. */
+  /** How long a task of the run is known to have been running, and up to when that is counted. */
   workedMs: number;
   workedUntilMs: number;
 }
 
 export class RunInspector {
   readonly #scope: AuditScope;
-  /** By the 48 bits of the run, in the order of their last visits. */
+  /** Keyed by the run's 48-bit id, least recently visited first. */
   readonly #watched = new Map<string, Watch>();
-  /** The ids of silent steps by queue, each with its run and the claims that this had. */
+  /**
+   * The ids of steps with no sign of a worker, by queue, each with its run and that run's number of claims at the time.
+   */
   #silent = new Map<string, Map<string, readonly [Watch, number]>>();
   #searchAtMs = 0;
-  /** The runs to read again, because a step of theirs is suspect. */
+  /** The runs to read again, because one of their steps may have stalled. */
   readonly suspects = new Set<Watch>();
-  /** The runs whose messages two searches have missed. */
+  /** The runs whose messages two searches have failed to find. */
   readonly #lost = new WeakSet<Watch>();
-  /** The runs whose tasks have run for `workflowAfter`. Whoever gives one its Workflow removes it here. */
+  /** The runs whose tasks have run for `workflowAfter`. The caller that promotes one removes it here. */
   readonly longRuns = new Set<Watch>();
 
   constructor(scope: AuditScope) {
@@ -63,8 +68,8 @@ export class RunInspector {
   }
 
   /**
-   * Returns the runs that have stalled. Until `fullAtMs` a worker may have waited with a successor for memory in Redis.
-   * Throws what the result store throws.
+   * Returns the runs that have stalled. Until `fullAtMs`, a worker may have been unable to send a successor because
+   * Redis was full. Throws what the result store throws.
    */
   async inspect(records: readonly RunRecord[], nowMs: number, fullAtMs: number): Promise<readonly RunRecord[]> {
     if (records.length === 0) return [];
@@ -83,7 +88,7 @@ export class RunInspector {
     return stalled;
   }
 
-  /** Searches the queues for the messages of silent steps, if that is due. Never rejects. */
+  /** Searches the queues for the messages of steps with no sign of a worker, if a search is due. Never rejects. */
   async search(): Promise<void> {
     const { timers } = this.#scope;
     const [beganMs, silent] = [timers.nowMs(), this.#silent];
@@ -105,7 +110,7 @@ export class RunInspector {
       timers.nowMs() + Math.min(Math.max(SEARCH_INTERVAL_MS, tookMs * SEARCH_PAUSE_FACTOR), MAX_SEARCH_INTERVAL_MS);
   }
 
-  /** A queue that cannot be searched is taken to have them all. */
+  /** Returns the ids that are in the queue. A queue that cannot be searched is assumed to have them all. */
   #find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const { connection, log } = this.#scope;
     return connection.broker.find(queue, ids).catch((error: unknown) => {
@@ -114,7 +119,7 @@ export class RunInspector {
     });
   }
 
-  /** Returns whether the run has been suspect for long enough. */
+  /** Marks the run as possibly stalled, and returns whether it has been so for long enough. */
   #suspect(watch: Watch, nowMs: number): boolean {
     watch.suspectSinceMs ??= nowMs;
     this.suspects.add(watch);
@@ -160,7 +165,7 @@ export class RunInspector {
     }
   }
 
-  /** Tasks that run side by side count once. */
+  /** Adds to the run's running time. Tasks that run concurrently count once. */
   #countWork(record: RunRecord, watch: Watch, [fromMs, untilMs]: readonly [number, number]): void {
     watch.workedMs += Math.max(0, untilMs - Math.max(watch.workedUntilMs, fromMs));
     watch.workedUntilMs = untilMs;
@@ -201,7 +206,10 @@ export class RunInspector {
   }
 }
 
-/** It gives way to any end, which a worker may have stored since the record was read. */
+/**
+ * The write that stores a run's progress for its client. It never overwrites a final result, which a worker may have
+ * stored since the record was read.
+ */
 function progressOf(record: RunRecord): ResultWrite {
   const { id, uid } = record;
   const members = record.steps.filter(({ isCallback }) => isCallback !== true);

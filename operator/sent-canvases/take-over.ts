@@ -1,5 +1,6 @@
-// Hands a worker-driven run to the engine, for good. First the record refuses further claims, then the run store gets the
-// run, and then one write replaces the record by a usual run without an object. Each step may be repeated after a crash.
+// Moves a worker-driven run to the engine, permanently. First the run's record is frozen so that workers can claim no
+// further steps, then the run store gets the run, and then one write replaces the record with an ordinary CanvasRun.
+// Each step may be repeated after a crash.
 import { stringifyJson, parseJson } from '#core/base/json-text.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
@@ -19,7 +20,10 @@ import { readingContextOf, type AuditScope } from './audit-scope.ts';
 import { finishedStatus, observeSteps, stateOfRecord, translateRecord, type TranslatedRun } from './recorded-run.ts';
 import { reportSteps, traceSteps } from './report-steps.ts';
 
-/** What is changed about a run on its way, such as a cancel. The engine then sends nothing that the change would prevent. */
+/**
+ * A change that is applied during the takeover, such as a cancel. The engine then publishes nothing that the change
+ * would prevent.
+ */
 export type RunChange = (run: ObjectlessRun) => ObjectlessRun;
 
 export const cancel: RunChange = (run) => (isLive(run) ? withSpec(run, { cancel: true }) : run);
@@ -29,7 +33,10 @@ export const promote: RunChange = (run) => withWanted(run, true);
 const RESULT_WAIT_MS = 2_000;
 const RESULT_POLL_MS = 20;
 
-/** The spec of a run depends on the TaskQueues and on chance, and all tries must store the digest of the same one. */
+/**
+ * The spec that the first attempt at a takeover fixes. A spec depends on the TaskQueues and on randomness, and all
+ * attempts must store the digest of the same one.
+ */
 interface Pin {
   readonly spec: ObjectlessRun['spec'];
   readonly apart?: string | undefined;
@@ -81,7 +88,7 @@ async function adopt(
   traceSteps({ record, workflow, state }, engine.ports);
 }
 
-/** Whether a run has succeeded so long ago that its results may have expired, and the engine has none to join. */
+/** Whether a run succeeded so long ago that its results may have expired, so that the engine has none to join. */
 function hasOutlivedResults(record: RunRecord, seen: readonly Observation[], nowMs: number): boolean {
   const isStored = ({ step }: RecordedStep): boolean =>
     seen.some((each) => each.step === step && each.seen === 'Succeeded');
@@ -118,14 +125,17 @@ async function openChordsOf(record: RunRecord, plan: Plan, { engine, timers }: A
   return open;
 }
 
-/** Celery copies a failure to the later ids of its chain. The engine would take that for the outcome of a step that it sends. */
+/**
+ * Deletes the failures of steps that were never sent. Celery copies a failure to the later ids of its chain, and the
+ * engine would take that for the outcome of a step that it publishes.
+ */
 async function forgetUnsent(record: RunRecord, seen: readonly Observation[], { engine }: AuditScope): Promise<void> {
   const failed = new Set(seen.flatMap((each) => (each.seen === 'Failed' ? each.step : [])));
   const stale = record.steps.filter((each) => failed.has(each.step) && !isSent(record, each));
   if (stale.length > 0) await engine.ports.results.forget(stale.map(({ step }) => encodedIdOf(record.uid, step)));
 }
 
-/** Gives the run store a live run, and returns its Workflow with the status from which the engine continues. */
+/** Writes a live run to the run store, and returns its Workflow with the status from which the engine continues. */
 export async function storeLive(
   workflow: ObjectlessRun,
   state: StoredWithPlan & Pick<Adoption, 'sentTimes'>,
@@ -140,7 +150,7 @@ export async function storeLive(
   return withStatus(workflow, { ...status, ...(checkpoint === undefined ? {} : { checkpoint }) }, scope);
 }
 
-/** The engine never drives such a run again: its values may be gone, and it would repeat their tasks. */
+/** Stores a run as ended. The engine never drives it again: its values may be lost, and it would repeat their tasks. */
 async function storeFinished(workflow: ObjectlessRun, record: RunRecord, state: StoredWithPlan, scope: AuditScope) {
   const stored = { ...state.stored, head: { ...state.stored.head, digest: digestOf(workflow) } };
   await scope.engine.adopt(stored, { hasEnded: true });

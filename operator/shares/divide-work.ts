@@ -1,3 +1,5 @@
+// Runs one of several active operator replicas. They share one Kubernetes Lease, whose annotation assigns each
+// namespace to one replica, and each replica leads in its own partition.
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import { joinedGroups, type Demand } from '#core/shares/divide.ts';
@@ -13,11 +15,11 @@ export interface DividingOptions extends Pick<HoldOptions, 'connected'> {
   readonly config: Pick<Config, 'sharedConnections' | 'busyNamespaces'>;
   readonly log: Log;
   readonly timers: Timers;
-  /** One term in the namespaces of `share`, as `LeaderGateOptions.lead`. */
+  /** Runs one term in the namespaces of the partition, like `LeaderGateOptions.lead`. */
   readonly lead: (term: AbortSignal, isCertain: () => boolean) => Promise<void>;
 }
 
-/** Divides the namespaces with the other operators, and leads in those of this one, until the signal aborts. */
+/** Joins the shared Lease, and leads in this operator's partition until the signal aborts. */
 export function divideWork(options: DividingOptions, signal: AbortSignal): Promise<void> {
   const { share, config, log, timers, connected, lead } = options;
   const rules = { groupOf: joinedGroups(config.sharedConnections), busy: config.busyNamespaces ?? [] };

@@ -1,3 +1,5 @@
+// The membership loop of one operator replica. It works in the namespaces that the shared Lease assigns to it, and
+// updates the assignment when namespaces or replicas come and go.
 import type { Timers } from '#core/base/timers.ts';
 import { placed, spread, withoutOperators, type Demand } from '#core/shares/divide.ts';
 import { handedOver, nobody, ownedBy, withMoves, type Shares } from '#core/shares/shares.ts';
@@ -8,11 +10,11 @@ import { ShareWork, type ShareWorkOptions } from './share-work.ts';
 
 export const shareTimes = {
   /**
-   * Namespaces are spread again when the operators have been the same for this long. In a rollout an old pod stops
-   * sooner, and the new one gets its namespaces without disturbing others.
+   * Namespaces are rebalanced when the set of operators has been stable for this long. In a rollout an old pod stops
+   * sooner, and the new one gets its namespaces without disturbing the others.
    */
   spreadAfterMs: 10_000,
-  /** A namespace leaves the Lease when it has had no objects and no connection for this long. */
+  /** A namespace is removed from the Lease when it has had no objects and no connection for this long. */
   forgetAfterMs: 5 * 60_000,
 } as const;
 
@@ -22,14 +24,14 @@ export interface HoldOptions extends ShareWorkOptions {
   readonly demand: () => Demand;
   /** The namespaces in which the running term has a connection. */
   readonly connected: () => ReadonlySet<string>;
-  /** Whether the last renewal is so recent that the others cannot have taken our namespaces. */
+  /** Whether the last renewal is so recent that no other operator can have taken this one's namespaces. */
   readonly isCertain: () => boolean;
   readonly timers: Timers;
 }
 
 /**
- * Works in the namespaces that the Lease gives to this operator, and keeps the shares of all operators complete and
- * even. Resolves when the signal has aborted or the others have removed this operator, and its work has ended.
+ * Also keeps the partitions of all operators complete and balanced. Resolves when the signal has aborted or the others
+ * have removed this operator, and its work has ended.
  */
 export async function holdShare(options: HoldOptions, signal: AbortSignal): Promise<void> {
   const work = new ShareWork(options);
@@ -53,9 +55,9 @@ class ShareHolder {
   readonly #options: HoldOptions;
   readonly #work: ShareWork;
   readonly #signal: AbortSignal;
-  /** Since when each of our namespaces has had no work. */
+  /** Since when each of this operator's namespaces has had no work. */
   #idleSinceMs = new Map<string, number>();
-  /** The operators and busy namespaces as they were last seen, and when to spread the work among them. */
+  /** The operators and busy namespaces as last seen, and when to rebalance among them. */
   #spreading = { among: '', atMs: Infinity };
   #isFailing = false;
   #wake: () => void = () => undefined;
@@ -75,7 +77,7 @@ class ShareHolder {
     this.#wake();
   }
 
-  /** Follows the Lease as it is known, and then changes it or waits for news. */
+  /** Applies the Lease as last read, and then updates it or waits for changes. */
   async step(): Promise<void> {
     const { lease, log, isCertain } = this.#options;
     const demand = this.#options.demand();
@@ -86,7 +88,7 @@ class ShareHolder {
       log.info({ namespaces: leaving }, 'handing namespaces over');
       return this.#work.end(new Error('namespaces are handed over'));
     }
-    // An operator that has slept may know a Lease that is long outdated.
+    // An operator whose process was suspended may have a long outdated copy of the Lease.
     if (isCertain()) this.#work.workIn(kept);
     const next = this.#next(demand);
     try {
@@ -99,7 +101,7 @@ class ShareHolder {
     }
   }
 
-  /** The namespaces that have work here and must not have it any more. */
+  /** The namespaces that have work here and are no longer assigned to this operator. */
   #leaving(kept: ReadonlySet<string>, { inUse }: Demand): readonly string[] {
     const { share, connected } = this.#options;
     const lost = [...share.namespaces].filter((namespace) => !kept.has(namespace));
@@ -114,7 +116,7 @@ class ShareHolder {
     this.#idleSinceMs = new Map(idle.map((each) => [each, this.#idleSinceMs.get(each) ?? timers.nowMs()]));
   }
 
-  /** What the shares should be. The same object if they are right. */
+  /** The desired assignment. Returns the same object if nothing needs to change. */
   #next(demand: Demand): Shares {
     const { lease, share, timers } = this.#options;
     const { shares, identity, gone } = lease;
@@ -126,7 +128,10 @@ class ShareHolder {
     return complete === shares ? this.#spreadIfDue(shares, demand) : complete;
   }
 
-  /** Each move interrupts the operator that gives, so namespaces that come and go are no reason to spread. */
+  /**
+   * Each move interrupts the operator that gives a namespace up, so namespaces that come and go do not trigger a
+   * rebalance.
+   */
   #spreadIfDue(shares: Shares, demand: Demand): Shares {
     const nowMs = this.#options.timers.nowMs();
     const among = [...shares.operators, ...demand.busy.filter((namespace) => demand.inUse.has(namespace))].join();
@@ -148,7 +153,7 @@ class ShareHolder {
     await lease.look();
   }
 
-  /** An operator that is alone learns enough from the answers to its renewals. */
+  /** Waits, and then rereads the Lease. An operator that is alone learns enough from the responses to its renewals. */
   async #lookLater(): Promise<void> {
     const { lease, timers } = this.#options;
     const isAlone = lease.shares.operators.length === 1;

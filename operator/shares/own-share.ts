@@ -1,3 +1,5 @@
+// Holds the set of namespaces that is assigned to this operator replica, and filters watch events down to it. It also
+// tracks which namespaces of the whole cluster have objects, and so need an operator.
 import type { Timers } from '#core/base/timers.ts';
 import { nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Reflector } from '#io/kube/reflector.ts';
@@ -5,10 +7,10 @@ import type { Share } from './share.ts';
 
 export type Copy = Pick<Reflector<KubeObject>, 'subscribeToAll' | 'limitListeners' | 'retell'>;
 
-/** For how long a namespace counts as in use after `needs`. By then its owner has found the work. */
+/** How long a namespace counts as in use after `needs`. By then its owner has found the work. */
 const neededForMs = 60_000;
 
-/** The share of this process through all its terms, and the namespaces of the cluster that need an operator. */
+/** The partition of this process. It lasts through all its terms. */
 export class OwnShare implements Share {
   readonly #copies: readonly Copy[];
   readonly #timers: Timers;
@@ -19,7 +21,7 @@ export class OwnShare implements Share {
   readonly #objects = new Map<string, number>();
   readonly #neededUntilMs = new Map<string, number>();
 
-  /** From now on the listeners of these copies hear only of the share. */
+  /** From now on, the listeners of these watch caches receive only the events of this partition. */
   constructor(copies: readonly Copy[], timers: Timers) {
     this.#copies = copies;
     this.#timers = timers;
@@ -35,7 +37,7 @@ export class OwnShare implements Share {
     return this.#namespaces;
   }
 
-  /** Of the whole cluster. */
+  /** The namespaces of the whole cluster that need an operator. */
   get inUse(): ReadonlySet<string> {
     const nowMs = this.#timers.nowMs();
     for (const [namespace, untilMs] of this.#neededUntilMs) if (untilMs < nowMs) this.#neededUntilMs.delete(namespace);
@@ -55,13 +57,13 @@ export class OwnShare implements Share {
     this.#neededUntilMs.set(namespace, this.#timers.nowMs() + neededForMs);
   }
 
-  /** Calls `listener` when a namespace gets its first object. The returned function ends that. */
+  /** Calls `listener` when a namespace gets its first object. Returns a function that unsubscribes. */
   onFirstUse(listener: () => void): () => void {
     this.#useListeners.add(listener);
     return () => this.#useListeners.delete(listener);
   }
 
-  /** Makes these namespaces the share, and tells the running term of those that are new. */
+  /** Replaces the partition's namespaces, and notifies the running term of those that are new. */
   set(namespaces: readonly string[]): void {
     const gained = new Set(namespaces.filter((namespace) => !this.has(namespace)));
     this.#namespaces = new Set(namespaces);

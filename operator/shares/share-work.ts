@@ -1,14 +1,16 @@
+// Starts and ends the leadership terms of one operator replica, so that it works in exactly the namespaces that are
+// assigned to it. A running term can gain namespaces, but must end before it gives up one that has work.
 import type { Log } from '#core/base/log.ts';
 import type { OwnShare } from './own-share.ts';
 
 export interface ShareWorkOptions {
   readonly share: Pick<OwnShare, 'namespaces' | 'has' | 'set'>;
   readonly log: Log;
-  /** Works in the namespaces of the share until the signal aborts. */
+  /** Works in the namespaces of the partition until the signal aborts. */
   readonly runTerm: (term: AbortSignal) => Promise<void>;
 }
 
-/** Starts and ends the terms of one process, so that it works in just the namespaces that it is told to. */
+/** Runs at most one term at a time. */
 export class ShareWork {
   readonly #options: ShareWorkOptions;
   #term: { readonly ending: AbortController; readonly ended: Promise<void> } | undefined;
@@ -23,7 +25,9 @@ export class ShareWork {
     return this.#hasFailed;
   }
 
-  /** Works in these namespaces from now on. The caller must `end` the term first if it leaves one that has work. */
+  /**
+   * Works in these namespaces from now on. To leave a namespace that has work, the caller must `end` the term first.
+   */
   workIn(namespaces: readonly string[]): void {
     const { share, log, runTerm } = this.#options;
     const gained = namespaces.filter((namespace) => !share.has(namespace));
@@ -35,12 +39,12 @@ export class ShareWork {
     this.#term.ended.catch(() => (this.#hasFailed = true));
   }
 
-  /** Tells the term to stop, and does not wait for it. */
+  /** Signals the term to stop, without waiting for it. */
   abort(reason: unknown): void {
     this.#term?.ending.abort(reason);
   }
 
-  /** Resolves when nothing works in any namespace. */
+  /** Stops the term, and resolves when no work is left in any namespace. */
   async end(reason: unknown): Promise<void> {
     this.abort(reason);
     try {

@@ -1,3 +1,5 @@
+// Generates docs/celery/celery-settings.md, which says what a Celery pool does with each Celery setting and worker
+// option, from the tables in `core/celery/settings`.
 import { celeryReleases } from '#core/celery/launcher-terms.ts';
 import { appSettings } from '#core/celery/settings/app-settings.ts';
 import type { SettingVerdict } from '#core/celery/settings/verdict.ts';
@@ -19,7 +21,7 @@ The pool's condition [\`SettingsSafe\`](../look-up/troubleshooting-settings.md),
 
 None of the three makes the condition \`False\`. No setting keeps a pool from running.`;
 
-/** docs/celery/celery-settings.md */
+/** Returns the page as Markdown. */
 export function buildCelerySettingsPage(): string {
   const refusals = workerOptions.flatMap((row) => (row.verdict === 'Refused' ? [[namesOf(row), row.wayOut]] : []));
   const parts = [
@@ -51,7 +53,7 @@ function working(title: string, rows: readonly SettingVerdict[]): readonly strin
   return [buildTable([title, 'Mind'], noted), plain.join('\n')];
 }
 
-/** The keys of one dictionary name it once. */
+/** Formats the names in a row. For keys of a dictionary setting, the dictionary is named once. */
 function namesOf({ names }: SettingVerdict): string {
   const [setting, key] = (names[0] ?? '').split('.');
   const list = names.map((name) => `\`${name.split('.').at(-1)}\``).join(', ');

@@ -1,3 +1,4 @@
+// Generates the README of the Helm chart, with a table of its values.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
@@ -9,7 +10,7 @@ interface ValueSchema {
   readonly properties?: Readonly<Record<string, ValueSchema>>;
 }
 
-/** The README of the chart, from the descriptions in its schema and the defaults in its values. */
+/** Takes the descriptions from `values.schema.json` and the defaults from `values.yaml`, in the folder `chart`. */
 export function buildChartReadme(chart: string): string {
   const schema = JSON.parse(readFileSync(join(chart, 'values.schema.json'), 'utf8')) as ValueSchema;
   const values = load(readFileSync(join(chart, 'values.yaml'), 'utf8')) as Readonly<Record<string, unknown>>;

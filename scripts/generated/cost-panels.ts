@@ -1,6 +1,8 @@
-/** The row `Cost` of the board. `here` selects the chosen namespaces. */
+// The panels in the Cost row of the Grafana dashboard (`grafana-board.ts`): GPU and slot hours by namespace and task.
+
+/** `namespaceMatcher` is the PromQL matcher for the selected namespaces. */
 export function costPanels(here: string) {
-  // Idle time is booked in steps, so a rate over a short time would jump.
+  // Idle time is charged in steps, so a rate over a short window would be jumpy.
   const hoursOf = (counter: string, labels: string): string =>
     `sum by (${labels}) (increase(arpeggio_cost_${counter}_seconds_total{${here}}[1h])) / 3600`;
   const panel = (title: string, expression: string, legend: string) =>

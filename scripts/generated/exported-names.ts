@@ -1,3 +1,5 @@
+// Lists everything that the npm package exports, using the TypeScript compiler. The check of released names uses it to
+// detect a removed export.
 import { join } from 'node:path';
 import ts from 'typescript';
 import { ROOT } from '../command.ts';

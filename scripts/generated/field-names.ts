@@ -1,9 +1,7 @@
+// Lists the field paths and enum values of an OpenAPI schema, for the page of released names.
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 
-/**
- * The path of every field in a schema, such as `spec.chain[].task`, and each value of fields that allow only some
- * values.
- */
+/** The path of every field in a schema, such as `spec.chain[].task`, and each value of an enum field. */
 export function fieldNames(schema: OpenApiSchema, path = ''): readonly string[] {
   return Object.entries(schema.properties ?? {}).flatMap(([name, field]) => {
     const inner = field.items ?? field;
@@ -16,8 +14,7 @@ export function fieldNames(schema: OpenApiSchema, path = ''): readonly string[] 
 const within = /\b(?:chain\[\]|group\[\]|chord\.header\[\]|chord\.body|map\.each)\./g;
 
 /**
- * Elements can be nested without end. The field of a nested element is a repetition if the outer element has the same
- * field.
+ * Whether a field of a nested element only repeats one that the outer element has. Elements can be nested indefinitely.
  */
 export function isRepetition(name: string, names: ReadonlySet<string>): boolean {
   return [...name.matchAll(within)].some(({ 0: part, index }) =>

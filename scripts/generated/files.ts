@@ -1,3 +1,5 @@
+// Builds the contents of the files that `npm run generate` writes: the CRDs, parts of the Helm chart, reference pages,
+// and the constants shared with Python.
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { resourceKinds, resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
@@ -24,7 +26,10 @@ import { buildUserRoles, userRolesPath } from './user-roles.ts';
 
 const header = '# Made by npm run generate from core/resources; do not edit.\n';
 
-/** Every generated file: its path in the repository and its text. Throws for a schema that a CRD may not have. */
+/**
+ * Returns the text of each generated file, by its path in the repository. Throws for a schema that is not valid in a
+ * CRD.
+ */
 export function buildGeneratedFiles(): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
   for (const kind of resourceKinds) {
@@ -62,7 +67,7 @@ function withMetadata(yaml: string, lines: string): string {
   return yaml.replace(/^metadata:\n( {2}name: .*\n)/m, (_, name: string) => `metadata:\n${name}${lines}`);
 }
 
-/** Helm takes over an existing object only if it has these labels and annotations. */
+/** Helm adopts an existing object only if it has these labels and annotations. */
 const helmMetadata = `  # So that the chart may be installed after this file, as arpeggio in arpeggio-system.
   labels:
     app.kubernetes.io/managed-by: Helm

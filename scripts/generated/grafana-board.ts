@@ -1,18 +1,22 @@
+// Generates the Grafana dashboard that the Helm chart installs, from a table of panels and their PromQL queries.
 import { costPanels } from './cost-panels.ts';
 
-/** The board for Grafana that the chart installs. Each panel is one line of this table: what it shows, and its queries. */
+/** One time series panel of the dashboard. */
 
 export interface Panel {
   readonly title: string;
   readonly description?: string;
   readonly unit: 'short' | 's' | 'percentunit' | 'bytes' | 'ops';
-  /** Each query with the name of its lines. */
+  /** Each query, with the legend of its series. */
   readonly queries: readonly (readonly [expression: string, legend: string])[];
 }
 
 const here = 'namespace=~"$namespace"';
 
-/** After a change of leader, Prometheus has the gauges of both operators until it reads the old one again. */
+/**
+ * Deduplicates a gauge. After a change of leader, Prometheus has the series of both operators until it scrapes the old
+ * one again.
+ */
 function once(gauge: string, labels: string): string {
   return `max by (namespace, ${labels}) (${gauge})`;
 }
@@ -32,7 +36,7 @@ function attemptP95(histogram: string): string {
   return `topk(10, histogram_quantile(0.95, sum by (le, namespace, task) (rate(${histogram}_bucket{${here}}[$__rate_interval]))))`;
 }
 
-/** The average running time in an hour. `offset` moves that hour back. */
+/** The mean running time over one hour. `offset` moves that hour back. */
 function meanRun(offset = ''): string {
   const sumOf = (part: string): string =>
     `sum by (namespace, task) (rate(arpeggio_task_attempt_run_seconds_${part}{${here}}[1h]${offset}))`;
@@ -207,7 +211,7 @@ const datasource = { type: 'prometheus', uid: '${datasource}' };
 const half = 12;
 const height = 8;
 
-/** The board in the format that Grafana 10 and newer import. */
+/** Returns the dashboard as JSON that Grafana 10 and newer can import. */
 export function buildGrafanaBoard(): string {
   let y = 0;
   let id = 0;

@@ -1,3 +1,5 @@
+// Generates the Python module with the constants that the launcher of Celery workers shares with the TypeScript code:
+// Redis keys, message headers, limits and Lua scripts. Each value is thereby defined only once.
 import { keptMs, noteLimits, noteTimes, replacesHeader } from '#core/attempts/attempt-note.ts';
 import { openPartsKey, partRanSuffix } from '#core/attempts/open-parts.ts';
 import { addedField, clearedField, followsHeader } from '#core/celery/stand-ins.ts';
@@ -209,13 +211,14 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   },
 };
 
-/** The module through which the launcher knows the values that the TypeScript programs use. */
+/** Returns the text of the Python module. */
 export function buildLauncherValues(): string {
   const texts = Object.entries(sections).map(([title, values]) =>
     [`# ${title}`, ...Object.entries(values).map(([name, value]) => `${name} = ${pythonOf(value)}`)].join('\n'),
   );
   const head = '"""Made by npm run generate from scripts/generated/launcher-values.ts; do not edit."""';
-  // Every pod has the launcher in its command, and this part is too long for compression to find its copies.
+  // Define this shared Lua code only once. Every pod has the launcher in its command, and the code is too long for
+  // compression to find its copies.
   const part = openLinesLua();
   const rest = texts.map((text) => text.replaceAll(part, '""" + _OPEN_LINES_LUA + r"""'));
   return `${[head, `_OPEN_LINES_LUA = ${pythonOf(part)}`, ...rest].join('\n\n')}\n`;

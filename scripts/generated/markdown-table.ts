@@ -1,4 +1,4 @@
-/** A table in Markdown. Pipe characters in cells are escaped. */
+/** Formats a Markdown table for the generated documentation pages. Pipe characters in cells are escaped. */
 export function buildTable(titles: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string =>
     `| ${cells.map((cell) => cell.replaceAll('|', '\\|').trim()).join(' | ')} |`;

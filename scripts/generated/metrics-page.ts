@@ -1,3 +1,5 @@
+// Generates docs/watch/metrics.md, the reference of the operator's Prometheus metrics, from
+// `core/telemetry/metrics.ts`.
 import { metricLabels, metrics } from '#core/telemetry/metrics.ts';
 import { buildTable } from './markdown-table.ts';
 
@@ -36,7 +38,7 @@ all the time there, and the leader dies every six minutes. \`npm run board\` dre
 The board has further panels. Six show the ten task names with the highest rate, failures, retries, waiting time, running time, and running time compared with a day
 before. Three show [what was used](cost.md) of GPUs and slots. The others show dead letters, the memory of Redis and pools at their limit.`;
 
-/** The page of all metrics. */
+/** Returns the page as Markdown. */
 export function buildMetricsPage(): string {
   const rows = Object.entries(metrics).map(([name, { type, labels, help }]) => [
     `\`${name}\``,
@@ -56,7 +58,7 @@ export function buildMetricsPage(): string {
   ].join('\n\n');
 }
 
-/** Every metric with its labels, as queries hold them. */
+/** Every metric with its labels, as they appear in queries. */
 export function metricNames(): readonly string[] {
   return Object.entries(metrics).map(([name, { labels }]) => `${name}{${labels.join(',')}}`);
 }

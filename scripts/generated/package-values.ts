@@ -1,4 +1,5 @@
-// Writes the module through which `arpeggio_celery` knows the keys, limits and scripts of worker-driven runs.
+// Generates the Python module with the constants that the client package `arpeggio_celery` shares with the TypeScript
+// code: the Redis keys, headers, limits and Lua scripts of worker-driven runs.
 import { limits } from '#core/base/limits.ts';
 import { reservedHeaders } from '#core/celery/client-headers.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';

@@ -1,3 +1,5 @@
+// Generates docs/look-up/reference.md, which documents every field of every custom resource and every condition reason,
+// from the schemas in `core/resources`.
 import { resourceKinds, resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
 import { connectionKeys, connectionSecretType } from '#core/connection/connection.ts';
 import { buildObjectSchema } from '#core/resources/crd/custom-resource-definition.ts';
@@ -45,7 +47,7 @@ export const reasonTables = {
   'WorkerPool, status.lastDecision': scalingDecisionReasons,
 } as const;
 
-/** The reference page: every field of every resource, with the descriptions that `kubectl explain` shows as well. */
+/** Returns the page as Markdown. The field descriptions are those that `kubectl explain` shows. */
 export function buildReferencePage(): string {
   const reasons = Object.entries(reasonTables).map(
     ([title, table]) =>
@@ -84,7 +86,7 @@ function buildKindSections(kind: ResourceKind): string[] {
   ];
 }
 
-/** Its other fields are those of a Workflow, and are not repeated. */
+/** Lists only a template's parameters. Its other fields are those of a Workflow, and are not repeated. */
 function buildTemplateFields({ properties: { parameters = {} } = {} }: OpenApiSchema): string[] {
   return [
     `A template has the fields of [a Workflow's spec](#workflow-spec) except ${oneRunKeys.map((key) => `\`${key}\``).join(', ')}, and these ([templates.md](../write/templates.md)):`,
@@ -112,7 +114,10 @@ function describeFields(schema: OpenApiSchema, prefix: string): string[][] {
   });
 }
 
-/** Elements can be nested without end, and many fields hold a task. Their fields are described only once, at `spec`. */
+/**
+ * Elements can be nested indefinitely, and many fields contain a task. Their fields are described only once, under
+ * `spec`.
+ */
 function describeInner(field: OpenApiSchema, path: string): string[][] {
   const inner = field.items ?? field;
   if (isElement(inner) || isTask(inner) || path === 'map.retry') return [];
@@ -154,7 +159,7 @@ function showDefault(field: OpenApiSchema): string {
 }
 
 function meaningOf(field: OpenApiSchema): string {
-  // Rules about the format of a text are left out, because the field's description explains the format.
+  // Rules about the format of a string are left out, because the field's description explains the format.
   const rules = (field['x-kubernetes-validations'] ?? [])
     .filter((rule) => !isShapeRule(rule))
     .map(({ message }) => sentence(message));

@@ -1,3 +1,5 @@
+// Maintains docs/look-up/released-names.md, the list of public names that must stay for backward compatibility. New
+// names are added automatically, and a name that the product no longer has is reported.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '../command.ts';
@@ -19,7 +21,7 @@ to use instead.
 An element within another has the fields of spec as well, which are not told again.
 `;
 
-/** Builds the page from all names that it has now and those that are new. */
+/** Builds the page from the names that it already lists, plus the new ones. */
 export function buildReleasedNamesPage(names: Names, page = releasedPage()): string {
   const released = parsePage(page);
   const titles = [...new Set([...names.keys(), ...released.keys()])];
@@ -32,7 +34,7 @@ export function buildReleasedNamesPage(names: Names, page = releasedPage()): str
   return introduction + sections.join('');
 }
 
-/** Names that are on the page and no longer in the product, each with the section in which it stands. */
+/** The names that the page lists and the product no longer has, each with its section. */
 export function vanishedNames(names: Names, page = releasedPage()): readonly string[] {
   return [...parsePage(page)].flatMap(([title, released]) => {
     const present = new Set(names.get(title));

@@ -1,3 +1,5 @@
+// Collects the current public names of the product: exports, CLI options, resource fields, reasons, chart values,
+// metrics and environment variables. `npm run generate` compares them with the page of released names.
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
@@ -115,11 +117,11 @@ function alertNames(): readonly string[] {
 }
 
 const prefixed = /'(arpeggio\.dev\/[a-z-]+)'/g;
-/** Spans get their attributes from the keys of an object. */
+/** Matches span attributes, which are written as the keys of an object. */
 const attribute = /'((?:arpeggio|celery|error|k8s|messaging)\.[a-z_.]+)':/g;
-/** Programs read an environment variable by its name in quotes. */
+/** Matches the environment variables that a program reads, which are written in quotes. */
 const asked = /'(ARPEGGIO_[A-Z_]+)'/g;
-/** Pods get environment variables from the keys of an object. */
+/** Matches the environment variables that are set on pods, which are written as the keys of an object. */
 const given = /\b(ARPEGGIO_[A-Z_]+):/g;
 
 function namesIn(folders: readonly string[], written: RegExp): readonly string[] {

@@ -1,3 +1,5 @@
+// Generates `core/resources/user-roles.ts` from the Helm chart: the permissions that the chart adds to Kubernetes'
+// view, edit and admin roles. An access error can then name the role that the user lacks.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
@@ -9,7 +11,7 @@ interface Role {
   readonly rules: readonly Readonly<Record<'resources' | 'verbs', readonly string[]>>[];
 }
 
-/** The rights that the chart adds to view, edit and admin, so that a refusal can name the role. */
+/** Returns the text of the generated module. */
 export function buildUserRoles(): string {
   const chart = readFileSync(
     join(import.meta.dirname, '../../charts/arpeggio/templates/roles/user-roles.yaml'),

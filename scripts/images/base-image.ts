@@ -1,9 +1,10 @@
+// Pulls the base image from an OCI registry over HTTP, so that images can be built without a container engine.
 import { errorText } from '#core/base/error-text.ts';
 import { digestOf, INDEX, MANIFEST, type Descriptor, type Index, type Manifest } from './image-layout.ts';
 import { parseImageName } from './image-name.ts';
 import { Repository, type RegistryOptions } from './registry.ts';
 
-/** The fields that we change. All others stay as the base has them. */
+/** The fields of an image config that the build changes. All others stay as in the base image. */
 export type ImageConfig = {
   readonly os: string;
   readonly architecture: string;
@@ -26,7 +27,7 @@ export const ANY_MANIFEST = [
   'application/vnd.docker.distribution.manifest.v2+json',
 ].join(', ');
 
-/** Pulls an image for Linux on one architecture. All that has a digest is checked against it. */
+/** Pulls an image for Linux on one architecture. Everything that has a digest is verified against it. */
 export async function pullBase(name: string, architecture: string, options: RegistryOptions): Promise<BaseImage> {
   const repository = new Repository(parseImageName(name), 'pull', options);
   const get = async (kind: 'manifests' | 'blobs', reference: string): Promise<Buffer> => {
@@ -55,7 +56,7 @@ export async function pullBase(name: string, architecture: string, options: Regi
   const config = JSON.parse((await get('blobs', found.config.digest)).toString()) as ImageConfig;
   if (!fits(config)) throw lacking;
   const layers = found.layers.map(async ({ mediaType, digest: layer }) => ({
-    // Docker's name for the same format.
+    // Convert Docker's media type to the OCI name of the same format.
     mediaType: mediaType.replace('docker.image.rootfs.diff.tar.gzip', 'oci.image.layer.v1.tar+gzip'),
     content: await get('blobs', layer),
   }));

@@ -1,3 +1,5 @@
+// Builds the operator and worker images as OCI layouts, without a container engine or emulation. It applies the last
+// stage of each Dockerfile to the base image. The build is reproducible: the same sources give the same digests.
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { version } from '#io/process/version.ts';
@@ -31,14 +33,14 @@ export type BuildOptions = RegistryOptions & {
   /** An empty folder for the images. */
   readonly folder: string;
   readonly architectures: readonly Architecture[];
-  /** Replaces the `BASE_IMAGE` of the Dockerfiles. */
+  /** Overrides the `BASE_IMAGE` of the Dockerfiles. */
   readonly baseImage?: string;
 };
 
 export type BuiltImage = Image & {
   /** The base image, by its digest. */
   readonly base: string;
-  /** The npm packages whose code it has. */
+  /** The npm packages that are bundled in it. */
   readonly packages: readonly PackageLicense[];
 };
 
@@ -46,8 +48,7 @@ const NODE = '/usr/local/bin/node';
 const BUNDLES = '/src/dist/';
 
 /**
- * Builds both images as their Dockerfiles say, with no engine and no emulation: the bundles run on any processor, and Node
- * is downloaded. The same sources give the same digests.
+ * Builds both images for all given architectures. The bundles run on any processor, and Node is downloaded for each.
  */
 export async function buildImages(options: BuildOptions): Promise<Record<'operator' | 'worker', BuiltImage>> {
   const stageOf = (path: string): LastStage => lastStageOf(readFileSync(join(ROOT, path), 'utf8'), path);
@@ -58,7 +59,7 @@ export async function buildImages(options: BuildOptions): Promise<Record<'operat
     for (const architecture of new Set(options.architectures.toSorted())) {
       const name = options.baseImage ?? stage.base;
       const key = `${name} ${architecture}`;
-      // The Dockerfiles' own base is public, whatever the user's registry is like.
+      // The default base image is public, so the options for the user's registry do not apply to it.
       const base = pulled.get(key) ?? (await pullBase(name, architecture, name === stage.base ? {} : options));
       pulled.set(key, base);
       bases.set(architecture, base);

@@ -13,7 +13,7 @@ export async function writeDockerArchive(path: string, image: Image, names: read
   const { config, layers } = readJson(layout, platform.digest) as Manifest;
   const nameOf = (blob: Descriptor): string => blob.digest.replace('sha256:', '');
   const manifest = join(layout, 'manifest.json');
-  // The layers stay compressed: each of these programs detects that.
+  // The layers stay compressed, which all of these programs detect.
   writeFileSync(manifest, JSON.stringify([{ Config: nameOf(config), RepoTags: names, Layers: layers.map(nameOf) }]));
   const blobs = new Map([config, ...layers].map((blob) => [nameOf(blob), blobPath(layout, blob.digest)]));
   await writeTar(path, [

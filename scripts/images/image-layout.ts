@@ -1,8 +1,10 @@
+// Reads and writes container images on disk in the OCI image layout: a folder of blobs that are named after their
+// digests.
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** Images on disk, in the OCI image layout: a folder of files that are named after their hashes. */
+/** The OCI media types. */
 
 export const INDEX = 'application/vnd.oci.image.index.v1+json';
 export const MANIFEST = 'application/vnd.oci.image.manifest.v1+json';
@@ -19,7 +21,7 @@ export type Descriptor = {
 export type Index = { readonly manifests: readonly Descriptor[] };
 export type Manifest = { readonly config: Descriptor; readonly layers: readonly Descriptor[] };
 
-/** An image for one or more platforms: the folder that has it, and the digest of its index. */
+/** An image for one or more platforms: its layout folder, and the digest of its index. */
 export type Image = { readonly layout: string; readonly digest: string };
 
 export function digestOf(content: Buffer): string {

@@ -1,5 +1,7 @@
+// Parses container image references, such as `registry.example/team/name:1@sha256:…`.
+
 export type ImageName = {
-  /** With its port, if it has one. */
+  /** The registry host, with its port if it has one. */
   readonly host: string;
   readonly repository: string;
   readonly tag?: string;
@@ -14,7 +16,7 @@ const pattern = new RegExp(
     `(${part}(?:/${part})*)(?::(\\w[\\w.-]{0,127}))?(?:@(sha256:[\\da-f]{64}))?$`,
 );
 
-/** Reads a name as Docker does: the first part is a host if it has a dot or a port, or is `localhost`. */
+/** Parses a reference as Docker does: the first part is a host if it has a dot or a port, or is `localhost`. */
 export function parseImageName(name: string): ImageName {
   const [, given = DOCKER_HUB, path, tag, digest] = pattern.exec(name) ?? [];
   if (path === undefined)
@@ -30,7 +32,7 @@ export function parseImageName(name: string): ImageName {
   };
 }
 
-/** Whether a host is this machine. Docker too speaks plain HTTP to these. */
+/** Whether a host is the local machine. Docker also uses plain HTTP for such registries. */
 export function isThisMachine(host: string): boolean {
   return /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|\[::1\])(?::\d+)?$/.test(host);
 }

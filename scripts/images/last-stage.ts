@@ -1,7 +1,10 @@
-/** What the last stage of a Dockerfile says. It is the one definition of an image, with an engine and without. */
+// Parses the last stage of a Dockerfile, so that `build-images.ts` can build the same image without a container engine.
+// The Dockerfile stays the only definition of the image.
+
+/** The instructions of a Dockerfile's last stage. */
 export type LastStage = {
   readonly base: string;
-  /** Paths in the stage `build`, and their places in the image. */
+  /** Paths in the `build` stage, and their destinations in the image. */
   readonly copies: readonly { readonly from: string; readonly to: string }[];
   readonly Labels: Readonly<Record<string, string>>;
   readonly Env: readonly string[];
@@ -19,7 +22,10 @@ const forms = {
   ENTRYPOINT: /^ENTRYPOINT (\[.*\])$/,
 };
 
-/** Throws at any line that only an engine could carry out, so that the two ways of building cannot differ unnoticed. */
+/**
+ * Throws for any instruction that only a container engine could execute, so that the two ways of building cannot differ
+ * unnoticed.
+ */
 export function lastStageOf(dockerfile: string, path: string): LastStage {
   const all = dockerfile.split(/\r?\n/).filter((line) => !/^\s*(#|$)/.test(line));
   const [from, ...lines] = all.slice(all.findLastIndex((line) => /^\s*FROM /i.test(line)));

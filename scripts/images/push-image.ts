@@ -1,10 +1,11 @@
+// Pushes an image from an OCI layout on disk to a registry, without a container engine.
 import { readFileSync } from 'node:fs';
 import { ANY_MANIFEST } from './base-image.ts';
 import { blobPath, digestOf, INDEX, readJson, type Image, type Index, type Manifest } from './image-layout.ts';
 import { parseImageName } from './image-name.ts';
 import { Repository, type RegistryOptions } from './registry.ts';
 
-/** Pushes an image for all its platforms. The tag moves last, so a push that fails changes nothing that is in use. */
+/** Pushes all platforms of an image. The tag is updated last, so a failed push changes nothing that is in use. */
 export async function pushImage({ layout, digest }: Image, name: string, options: RegistryOptions = {}): Promise<void> {
   const repository = new Repository(parseImageName(name), 'pull,push', options);
   const put = async (reference: string, mediaType: string, content: string): Promise<void> => {
@@ -23,18 +24,18 @@ export async function pushImage({ layout, digest }: Image, name: string, options
   await put(repository.name.tag ?? digest, INDEX, digest);
 }
 
-/** Rejects unless the registry answers and lets us write. It begins an upload and gives it up. */
+/** Rejects unless the registry is reachable and allows pushing. It starts an upload and cancels it. */
 export async function checkPush(name: string, options: RegistryOptions = {}): Promise<void> {
   const repository = new Repository(parseImageName(name), 'pull,push', options);
   const upload = await beginUpload(repository);
-  // Not every registry can cancel an upload. Those forget it by themselves.
+  // Not every registry can cancel an upload. Those expire it by themselves.
   await (await repository.ask(upload.href, { method: 'DELETE' })).arrayBuffer();
 }
 
 async function pushBlob(repository: Repository, layout: string, digest: string): Promise<void> {
   if ((await repository.ask(`blobs/${digest}`, { method: 'HEAD' })).ok) return;
   const upload = await beginUpload(repository);
-  // The registry's own parameters stay exactly as it wrote them.
+  // The registry's own query parameters must stay exactly as it wrote them.
   const url = `${upload.href}${upload.search === '' ? '?' : '&'}digest=${encodeURIComponent(digest)}`;
   const headers = { 'content-type': 'application/octet-stream' };
   const body = readFileSync(blobPath(layout, digest));
@@ -53,7 +54,7 @@ async function beginUpload(repository: Repository): Promise<URL> {
 export async function pushedDigest(name: string, options: RegistryOptions = {}): Promise<string | undefined> {
   const repository = new Repository(parseImageName(name), 'pull,push', options);
   const [path, call] = [`manifests/${repository.name.tag ?? 'latest'}`, { headers: { accept: ANY_MANIFEST } }];
-  // Some registries refuse to say that a repository does not exist.
+  // Some registries deny access instead of reporting that a repository does not exist.
   if ([401, 403, 404].includes((await repository.ask(path, { ...call, method: 'HEAD' })).status)) return undefined;
   return digestOf(Buffer.from(await (await repository.demand(path, call)).arrayBuffer()));
 }

@@ -1,3 +1,5 @@
+// Finds the credentials for a container registry in the configuration of Docker or Podman, including their credential
+// helpers.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -5,16 +7,16 @@ import { join } from 'node:path';
 import { errorText } from '#core/base/error-text.ts';
 import { DOCKER_HUB, type ImageName } from './image-name.ts';
 
-/** A `refreshToken` is what Docker calls an identity token. Azure's registries give one. */
+/** A `refreshToken` is what Docker calls an identity token. Azure's registries issue one. */
 export type Login = { readonly user: string; readonly password: string } | { readonly refreshToken: string };
 
 type Entry = { auth?: string; username?: string; password?: string; identitytoken?: string };
 type Config = { auths?: Record<string, Entry>; credHelpers?: Record<string, string>; credsStore?: string };
 
-/** Docker keeps the login for its Hub under this name. */
+/** Docker stores the login for Docker Hub under this key. */
 const HUB_KEY = 'https://index.docker.io/v1/';
 
-/** What `docker login` or `podman login` has stored for an image's registry. */
+/** The login that `docker login` or `podman login` has stored for an image's registry. */
 export function loginFor(name: ImageName, env: NodeJS.ProcessEnv = process.env): Login | undefined {
   const files = [
     env['REGISTRY_AUTH_FILE'],
@@ -33,7 +35,7 @@ function configOf(file: string): Config {
   try {
     return JSON.parse(readFileSync(file, 'utf8').trim() || '{}') as Config;
   } catch {
-    // The parser's message would quote the file, which has passwords.
+    // The parser's message would quote the file, which contains passwords.
     throw new Error(`${file} cannot be read as JSON; repair it, or log in again`);
   }
 }
@@ -42,7 +44,7 @@ function loginIn(config: Config, { host, repository }: ImageName, env: NodeJS.Pr
   const key = host === DOCKER_HUB ? HUB_KEY : host;
   const helper = config.credHelpers?.[key] ?? config.credsStore;
   const helped = helper ? askHelper(`docker-credential-${helper}`, key, env) : undefined;
-  // Podman may keep a login for a part of a registry. The longest name wins.
+  // Podman may store a login for a path within a registry. The longest match wins.
   const [, entry] =
     Object.entries(config.auths ?? {})
       .filter(([stored]) => `${host}/${repository}/`.startsWith(`${scopeOf(stored)}/`))
@@ -77,7 +79,7 @@ function answerOf(program: string, stdout: string): { readonly Username: string;
   try {
     return JSON.parse(stdout) as ReturnType<typeof answerOf>;
   } catch {
-    // The parser's message would quote the answer, which has a password.
+    // The parser's message would quote the output, which contains a password.
     throw new Error(`${program}, which your Docker configuration names, does not answer in JSON; repair it`);
   }
 }

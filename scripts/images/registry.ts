@@ -1,3 +1,5 @@
+// A minimal HTTP client for OCI registries, with token authentication and retries. The image build uses it to pull base
+// images and to push.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Agent, EnvHttpProxyAgent, fetch, type Dispatcher, type Response } from 'undici';
 import { errorText } from '#core/base/error-text.ts';
@@ -5,7 +7,7 @@ import { DOCKER_HUB, isThisMachine, type ImageName } from './image-name.ts';
 import { loginFor, type Login } from './registry-login.ts';
 
 export type RegistryOptions = {
-  /** For a registry without TLS on another machine. */
+  /** Use HTTP, for a remote registry without TLS. */
   readonly plainHttp?: boolean;
 };
 
@@ -15,14 +17,17 @@ export type Call = {
   readonly body?: Buffer | URLSearchParams;
 };
 
-/** Google's Artifact Registry can answer with 21 KB of headers, and Node's default limit is 16 KiB. */
+/** Google's Artifact Registry can respond with 21 KB of headers, and Node's default limit is 16 KiB. */
 const maxHeaderSize = 128 * 1024;
 const direct = new Agent({ maxHeaderSize });
 const proxied = new EnvHttpProxyAgent({ maxHeaderSize });
 const dispatcherOf = (url: URL): Dispatcher => (isThisMachine(url.host) ? direct : proxied);
 const PAUSES_MS = [1_000, 4_000];
 
-/** One repository of a registry, by the OCI distribution protocol. It logs in when the registry asks for that. */
+/**
+ * One repository of a registry, accessed by the OCI distribution protocol. It authenticates when the registry demands
+ * that.
+ */
 export class Repository {
   readonly name: ImageName;
   readonly #access: 'pull' | 'pull,push';
@@ -37,10 +42,14 @@ export class Repository {
     this.#root = new URL(`${scheme}://${host}/v2/${name.repository}/`);
   }
 
-  /** Resolves with any answer. `path` is below the repository, or a whole URL. */
+  /**
+   * Sends a request, and resolves with the response whatever its status. `path` is relative to the repository, or a
+   * full URL.
+   */
   async ask(path: string, call: Call = {}): Promise<Response> {
     const url = new URL(path, this.#root);
-    // A registry may send us to another server, which must neither get the login nor say who gets it.
+    // A registry may redirect to another server, which must neither receive the credentials nor decide who receives
+    // them.
     const isOwn = (place: string): boolean => new URL(place).origin === this.#root.origin;
     const attempt = (): Promise<Response> => {
       const authorization = isOwn(url.href) ? this.#authorization : undefined;
@@ -57,7 +66,7 @@ export class Repository {
     return attempt();
   }
 
-  /** Like `ask`, but rejects unless the registry agrees. */
+  /** Like `request`, but rejects unless the response is successful. */
   async demand(path: string, call: Call = {}): Promise<Response> {
     const answer = await this.ask(path, call);
     if (!answer.ok) throw await this.#refusal(answer);
@@ -69,7 +78,7 @@ export class Repository {
       return await this.#logIn(challenge, loginFor(this.name));
     } catch (error) {
       if (this.#access !== 'pull') throw error;
-      // A login that has expired must not keep anybody from a public image.
+      // An expired login must not prevent pulling a public image.
       return this.#logIn(challenge, undefined).catch(() => {
         throw error;
       });
@@ -115,7 +124,10 @@ function askForToken(realm: URL, wish: Readonly<Record<string, string>>, login: 
   return send(url, { headers: basicOf(login) });
 }
 
-/** Repeats a call while the registry is busy or breaks the connection. `fetch` drops the login when it is sent elsewhere. */
+/**
+ * Retries while the registry is overloaded or drops the connection. `fetch` drops the credentials on a redirect to
+ * another origin.
+ */
 async function send(url: URL, call: Call, pausesMs: readonly number[] = PAUSES_MS): Promise<Response> {
   const [pauseMs, ...later] = pausesMs;
   try {

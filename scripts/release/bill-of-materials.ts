@@ -1,3 +1,5 @@
+// Writes the software bill of materials (SBOM) of a release in the CycloneDX format: each released file, and the
+// components in it.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseImageName } from '../images/image-name.ts';
@@ -7,8 +9,8 @@ import type { Release, ReleaseFile } from './release.ts';
 type Component = { readonly 'bom-ref': string } & Readonly<Record<string, unknown>>;
 
 /**
- * Writes a bill of materials in CycloneDX: each file, and what is in it. Packages are those with code in its bundles, not
- * those of the lock file, most of which only develop and test.
+ * Lists the packages with code in the bundles, not those of the lock file, most of which are only for development and
+ * tests.
  */
 export function writeBillOfMaterials(release: Release, files: readonly ReleaseFile[], target: string): ReleaseFile {
   const { version, homepage } = release;
@@ -51,7 +53,7 @@ function partsOf({ packages = [], node, base }: ReleaseFile): readonly Component
   return [...libraries, ...(node === undefined ? [] : [nodeOf(node)]), ...(base === undefined ? [] : [baseOf(base)])];
 }
 
-/** Scanners know Node by its CPE. */
+/** Vulnerability scanners identify Node by its CPE. */
 function nodeOf(version: string): Component {
   const cpe = `cpe:2.3:a:nodejs:node.js:${version}:*:*:*:*:*:*:*`;
   return withUrl(`pkg:generic/node@${version}`, { type: 'platform', name: 'node', version, cpe });

@@ -1,3 +1,5 @@
+// Packages the Helm chart of a release, pinned to the release's images, and renders `install.yaml` from it for users
+// without Helm.
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
@@ -9,7 +11,7 @@ import { runProgram } from './run-program.ts';
 
 const NAMESPACE = 'arpeggio-system';
 
-/** Writes the chart with the release's images, and `install.yaml`, which is that chart with its default values. */
+/** Writes the chart archive and `install.yaml`, which is that chart with its default values. */
 export async function writeChart(release: Release, target: string, scratch: string): Promise<readonly ReleaseFile[]> {
   const chart = join(scratch, 'chart');
   cpSync(join(ROOT, 'charts/arpeggio'), chart, { recursive: true });
@@ -25,7 +27,8 @@ export async function writeChart(release: Release, target: string, scratch: stri
     [/(`image\.repository` \| )`.*?`/, `$1\`"${repository}"\``],
     [/\]\(\.\.\/\.\.\//g, `](${release.homepage}/blob/v${release.version}/`],
   ]);
-  // Not values: helm upgrade --reuse-values would carry them into the next version, which would then run the old images.
+  // The digests are annotations, not values: `helm upgrade --reuse-values` would carry values into the next version,
+  // which would then run the old images.
   const digests = `  arpeggio.dev/operator-digest: ${operator.digest}\n  arpeggio.dev/worker-digest: ${worker.digest}\n`;
   replaceIn(join(chart, 'Chart.yaml'), [[/^annotations:\n/m, `home: ${release.homepage}\n$&${digests}`]]);
   const name = chartFileOf(release.version);
@@ -45,7 +48,7 @@ function replaceIn(path: string, changes: readonly (readonly [RegExp, string])[]
 }
 
 async function installYamlOf(chart: string, version: string): Promise<string> {
-  // The oldest that the chart takes. Some releases of Helm assume an older one.
+  // The oldest Kubernetes version that the chart supports. Some releases of Helm assume an older one.
   const options = ['--namespace', NAMESPACE, '--kube-version', '1.31.0'];
   const objects = await runProgram('helm', ['template', 'arpeggio', chart, ...options]);
   refuseSecrets(objects);
@@ -53,7 +56,10 @@ async function installYamlOf(chart: string, version: string): Promise<string> {
   return `# Arpeggio ${version}: the chart with its default values.\n${namespace}${objects}`;
 }
 
-/** Everybody who installs from a released file would have the same password, and everybody else would know it. */
+/**
+ * Throws if the YAML has a Secret with data. Everybody who installs from the released file would have the same, public
+ * password.
+ */
 export function refuseSecrets(yaml: string): void {
   type Found = { kind?: string; metadata?: { name?: string }; data?: object; stringData?: object } | null;
   const filled = (loadAll(yaml) as readonly Found[]).find(

@@ -1,8 +1,9 @@
+// Writes and verifies the SHA-256 checksums of a release's files.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** In the format of `sha256sum`. It is written last, and lists all other files of the release. */
+/** The checksum file, in the format of `sha256sum`. It is written last, and lists all other files of the release. */
 export const CHECKSUMS = 'SHA256SUMS';
 export const SIGNATURE = `${CHECKSUMS}.sigstore.json`;
 
@@ -15,7 +16,7 @@ export function writeChecksums(folder: string, names: readonly string[]): void {
   writeFileSync(join(folder, CHECKSUMS), lines.join(''));
 }
 
-/** The names of a release's files. Throws if one is missing or has changed. */
+/** Verifies the checksums, and returns the names of the files. Throws if one is missing or has changed. */
 export function checkedFiles(folder: string): readonly string[] {
   const list = join(folder, CHECKSUMS);
   if (!existsSync(list)) throw new Error(`${list} is missing; run "npm run release" first`);

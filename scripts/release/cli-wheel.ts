@@ -1,3 +1,5 @@
+// Builds the Python wheels `arpeggio-cli`, one for each platform. They bundle Node with Arpeggio's command-line
+// programs and the pytest plugin, so that Python users can install them with pip.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -6,10 +8,13 @@ import { nodeFor, type NodePlatform } from './node-binary.ts';
 import type { ReleaseFile } from './release.ts';
 import { zipOf, type ZippedFile } from './zip.ts';
 
-/** `any` has no program. pip takes it where no other wheel fits, and its commands say what to do there. */
+/**
+ * The `any` wheel contains no program. pip falls back to it where no other wheel fits, and its commands then say what
+ * to do.
+ */
 export type WheelPlatform = NodePlatform | 'any';
 
-/** What Node 24 needs: glibc 2.28, or macOS 13.5. A tag cannot name a minor version of macOS. */
+/** The tags for what Node 24 needs: glibc 2.28, or macOS 13.5. A tag cannot name a minor version of macOS. */
 const platformTags: Readonly<Record<WheelPlatform, string>> = {
   'linux-x64': 'manylinux_2_28_x86_64',
   'linux-arm64': 'manylinux_2_28_aarch64',
@@ -25,14 +30,14 @@ export function wheelPlatformOf({ platform, arch }: Pick<NodeJS.Process, 'platfo
 const mostBytesOnPyPi = 100_000_000;
 
 export interface WheelOrder {
-  /** The folder that gets the wheel. */
+  /** The output folder. */
   readonly target: string;
   /** The npm package, unpacked. */
   readonly npmFolder: string;
   readonly platform: WheelPlatform;
 }
 
-/** Writes the wheels of all platforms. `packages` are those in the npm package. */
+/** Writes the wheels of all platforms. `packages` are those that are bundled in the npm package. */
 export function writeCliWheels(
   target: string,
   npmFolder: string,
@@ -45,7 +50,7 @@ export function writeCliWheels(
   return Promise.all((Object.keys(platformTags) as WheelPlatform[]).map(write));
 }
 
-/** Makes the wheel `arpeggio-cli`, and resolves to its path. The same inputs give the same bytes. */
+/** Builds one wheel, and resolves to its path. The same inputs give the same bytes. */
 export async function makeCliWheel({ target, npmFolder, platform }: WheelOrder): Promise<string> {
   const { version } = JSON.parse(readFileSync(join(npmFolder, 'package.json'), 'utf8')) as { readonly version: string };
   const tag = `py3-none-${platformTags[platform]}`;
@@ -87,7 +92,7 @@ async function bundledFor(platform: NodePlatform, npmFolder: string) {
     files: [
       { ...copied(node.program, 'node'), isProgram: true as const },
       ...ofPackage.map((path) => copied(join(npmFolder, path), path)),
-      // The fixture imports these into the process of pytest. They are no packages of the installation.
+      // The pytest fixture imports these into the process of pytest. They are not installed as top-level packages.
       ...['arpeggio_launcher', 'arpeggio_local'].flatMap((each) => below(`python/${each}`, pythonIn(each))),
     ],
     licenses: [copied(node.license, 'node.txt'), copied(join(npmFolder, 'licenses.txt'), 'packages.txt')],
@@ -111,10 +116,10 @@ const entryPoints = [
   'arpeggio_cli = arpeggio_cli.pytest_plugin',
 ];
 
-/** It requires nothing: Celery is the app's, and pytest the user's. */
+/** The wheel has no dependencies: Celery comes with the app, and pytest is the user's. */
 function metadata(version: string, licenses: readonly ZippedFile[]): readonly string[] {
   return [
-    // PyPI refuses License-File in older versions.
+    // PyPI rejects License-File with older metadata versions.
     'Metadata-Version: 2.4',
     'Name: arpeggio-cli',
     `Version: ${pythonVersionOf(version)}`,

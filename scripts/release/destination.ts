@@ -1,11 +1,12 @@
+// Determines the GitHub repository and the container registry of a release from the command-line options and the
+// environment.
 import { parseImageName } from '../images/image-name.ts';
 import type { Release } from './release.ts';
 
 type Given = { readonly repository?: string | undefined; readonly registry?: string | undefined };
 
 /**
- * Where a release belongs. There is no default owner: files that name somebody else's registry would install whatever that
- * somebody pushes there.
+ * There is no default owner, because files that name somebody else's registry would install whatever is pushed there.
  */
 export function destinationOf(given: Given, env: NodeJS.ProcessEnv): Pick<Release, 'homepage' | 'registry'> {
   const repository = given.repository ?? env['GITHUB_REPOSITORY'];
@@ -14,7 +15,7 @@ export function destinationOf(given: Given, env: NodeJS.ProcessEnv): Pick<Releas
   const owner = /^([\w-]+)\/[\w.-]+$/.exec(repository)?.[1];
   if (owner === undefined) throw new Error(`--repository is "${repository}"; write it as OWNER/NAME`);
   const wanted = given.registry?.replace(/\/$/, '') ?? `ghcr.io/${owner.toLowerCase()}`;
-  // In full, so that Helm, cosign and the nodes mean the same.
+  // Expand the name in full, so that Helm, cosign and the cluster's nodes all resolve it to the same registry.
   const { host, repository: path } = parseImageName(`${wanted}/operator`);
   return {
     homepage: `${env['GITHUB_SERVER_URL'] ?? 'https://github.com'}/${repository}`,

@@ -1,3 +1,5 @@
+// The entry point of `npm run release`, which builds all files of a release into a folder. `npm run publish-release`
+// publishes them.
 import { statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { Command } from 'commander';

@@ -1,3 +1,5 @@
+// Builds all artifacts of a release: the container images, the kubectl plugin, the npm package, the Python wheels, the
+// Helm chart, the SBOM and the checksums.
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,7 +19,7 @@ import { requirePrograms, runProgram } from './run-program.ts';
 
 export type ReleaseOptions = Pick<Release, 'homepage' | 'registry'> & Pick<BuildOptions, 'baseImage' | 'plainHttp'>;
 
-/** Writes files into `target`. It may use `scratch` under names of its own. */
+/** Writes some of the artifacts into `target`. It may use `scratch` for temporary files, under names of its own. */
 type Part = (release: Release, target: string, scratch: string) => Promise<readonly ReleaseFile[]>;
 
 const parts: readonly Part[] = [writePlugin, writePackages, writeWheel, writeChart];
@@ -28,11 +30,11 @@ export async function makeRelease(target: string, options: ReleaseOptions): Prom
     'helm version': 'install Helm 3 or 4, which renders install.yaml',
     'python3 -m pip --version': 'install Python 3 with pip, which builds the wheel',
   });
-  // Only the same version of Node can prepare a program for the plugin's Node.
+  // Only the same version of Node can prepare the program for the Node binary in the single-file plugin.
   if (process.versions.node !== NODE_VERSION)
     throw new Error(`a release needs Node ${NODE_VERSION} and this is ${process.versions.node}; make it on Linux`);
   mkdirSync(target, { recursive: true });
-  // Without these, the files of a release that was interrupted cannot be published.
+  // Remove these first, so that the files of an interrupted release cannot be published.
   for (const name of [CHECKSUMS, SIGNATURE]) rmSync(join(target, name), { force: true });
   const scratch = mkdtempSync(join(tmpdir(), 'arpeggio-release-'));
   process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
@@ -61,7 +63,7 @@ async function writeImage(image: BuiltImage, { file }: ReleasedImage, target: st
   return { name: file, packages: image.packages, node: NODE_VERSION, base: image.base };
 }
 
-/** The npm archive, and the wheels that hold the same program. */
+/** The npm archive, and the wheels that contain the same program. */
 async function writePackages(_release: Release, target: string, scratch: string): Promise<readonly ReleaseFile[]> {
   await runProgram(process.execPath, ['scripts/package.ts', scratch]);
   const name = `arpeggio-${version}.tgz`;

@@ -1,3 +1,5 @@
+// Packages the kubectl plugin for a release: an archive with the single-file executable for each architecture, and the
+// manifest by which krew installs them.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
@@ -11,10 +13,10 @@ import { nodeFor } from './node-binary.ts';
 import type { Release, ReleaseFile } from './release.ts';
 
 const PROGRAM = 'kubectl-arpeggio';
-/** krew wants the plugin's name. */
+/** krew requires the manifest to be named after the plugin. */
 const KREW_MANIFEST = 'arpeggio.yaml';
 
-/** Writes an archive with the plugin for each architecture, and the manifest by which krew finds them. */
+/** Writes the archives and the manifest. */
 export async function writePlugin(release: Release, target: string, scratch: string): Promise<readonly ReleaseFile[]> {
   const archives = await Promise.all(ARCHITECTURES.map((each) => writeArchive(each, release, target, scratch)));
   const manifest = {

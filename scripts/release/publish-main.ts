@@ -1,3 +1,4 @@
+// The entry point of `npm run publish-release`, which pushes and signs the files that `npm run release` has built.
 import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { errorText } from '#core/base/error-text.ts';

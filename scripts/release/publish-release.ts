@@ -1,3 +1,5 @@
+// Publishes a release that was built before: pushes the images and the Helm chart, signs them and the checksums with
+// cosign, and creates the release on GitHub.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,8 +14,7 @@ import { requirePrograms, runProgram } from './run-program.ts';
 export type PublishOptions = RegistryOptions & { readonly tag?: string; readonly key?: string };
 
 /**
- * Pushes the images and the chart, and signs them and the checksums. The release on GitHub comes last, so whoever finds it
- * finds the rest. After a failure it can run again.
+ * The release on GitHub comes last, so whoever finds it also finds the rest. It is safe to run again after a failure.
  */
 export async function publishRelease(folder: string, options: PublishOptions): Promise<void> {
   const files = checkedFiles(folder);
@@ -42,7 +43,10 @@ export async function publishRelease(folder: string, options: PublishOptions): P
   console.log(`published ${(await runProgram('gh', ['release', 'create', options.tag, ...page, ...paths])).trim()}`);
 }
 
-/** By SemVer, as `1.0.0-rc.1`. GitHub does not infer that from the tag, and would show it as the latest release. */
+/**
+ * Whether the version is a SemVer prerelease, such as `1.0.0-rc.1`. GitHub does not infer that from the tag, and would
+ * show it as the latest release.
+ */
 function isPrerelease(version: string): boolean {
   return /^[\d.]+-/.test(version);
 }
@@ -51,7 +55,7 @@ function chartNameOf({ registry, version }: Release): string {
   return `${registry}/charts/arpeggio:${version}`;
 }
 
-/** Without these two options cosign asks Sigstore's servers even if it has a key. */
+/** Without the last two options, cosign contacts Sigstore's servers even if it has a key. */
 function keyOptions(key: string | undefined): readonly string[] {
   return key === undefined ? [] : ['--key', key, '--use-signing-config=false', '--tlog-upload=false'];
 }
@@ -66,7 +70,7 @@ async function checkAll(release: Release, options: PublishOptions): Promise<void
     'cosign version': way,
     ...(tag !== undefined && { 'gh --version': way }),
   });
-  // A wrong key or password must show before anything is pushed.
+  // A wrong key or password must be detected before anything is pushed.
   if (key !== undefined) await runProgram('cosign', ['public-key', '--key', key]);
   await checkPush(chartNameOf(release), options);
   for (const { name, digest } of Object.values(release.images)) {

@@ -1,10 +1,12 @@
+// The types and file names that describe a release. `npm run release` writes the description, and `npm run
+// publish-release` reads it.
 import type { PackageLicense } from '../licenses.ts';
 
-/** The file that says what a release is and where it belongs. */
+/** The file that records a release's version, images and destination. */
 export const DESCRIPTION = 'release.json';
 
 export type ReleasedImage = {
-  /** With its tag. */
+  /** The image reference, with its tag. */
   readonly name: string;
   readonly digest: string;
   readonly file: string;
@@ -15,22 +17,22 @@ export type Release = {
   readonly version: string;
   /** The URL of the repository. The files are downloaded from its releases. */
   readonly homepage: string;
-  /** The host and path below which the images and the chart are. */
+  /** The host and path under which the images and the chart are published. */
   readonly registry: string;
   readonly images: Readonly<Record<'operator' | 'worker', ReleasedImage>>;
 };
 
-/** A file of a release, and the work of others that is in it. */
+/** A file of a release, and the third-party components in it, for the SBOM. */
 export type ReleaseFile = {
   readonly name: string;
   readonly packages?: readonly Omit<PackageLicense, 'text'>[];
-  /** The version of Node. */
+  /** The version of Node, if the file includes it. */
   readonly node?: string;
-  /** The base of an image, by its digest. */
+  /** The base image by its digest, if the file is an image. */
   readonly base?: string;
 };
 
-/** Helm's own name for it is that of the npm archive. */
+/** Helm's default name for the chart archive would collide with that of the npm archive. */
 export function chartFileOf(version: string): string {
   return `arpeggio-chart-${version}.tgz`;
 }

@@ -1,15 +1,16 @@
+// Runs the external programs that a release needs, such as helm, cosign and pip, and checks that they are installed.
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { ROOT } from '../command.ts';
 
-/** Resolves with what a program prints, and rejects with what it says when it fails. */
+/** Resolves with the program's stdout, and rejects with its error output if it fails. */
 export async function runProgram(program: string, args: readonly string[]): Promise<string> {
   const running = promisify(execFile)(program, args, { cwd: ROOT, maxBuffer: 1 << 26 });
   running.child.stdin?.end();
   return (await running).stdout;
 }
 
-/** Throws an error that names all of these that cannot run. Each has a command that tries it, and the way to get it. */
+/** Throws an error that lists all programs that cannot run. `required` maps a test command to installation advice. */
 export async function requirePrograms(needs: Readonly<Record<string, string>>): Promise<void> {
   const lacks = await Promise.all(
     Object.entries(needs).map(([command, way]) => {

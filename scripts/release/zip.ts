@@ -1,3 +1,4 @@
+// A minimal writer of reproducible ZIP archives, for the Python wheels.
 import { promisify } from 'node:util';
 import { crc32, deflateRaw } from 'node:zlib';
 
@@ -7,11 +8,11 @@ export interface ZippedFile {
   readonly isProgram?: true;
 }
 
-/** 1 January 1980, the first day that the format has. The same files then give the same archive. */
+/** 1 January 1980, the earliest date of the format. With a fixed date, the same files give the same archive. */
 const dosDate = 0x21;
 const [version, madeOnUnix, utf8Names, deflated] = [20, 3 << 8, 1 << 11, 8];
 
-/** A ZIP archive of less than 4 GiB. */
+/** Builds an archive, which must be smaller than 4 GiB. */
 export async function zipOf(files: readonly ZippedFile[]): Promise<Buffer> {
   const contents: Buffer[] = [];
   const directory: Buffer[] = [];

@@ -1,3 +1,5 @@
+// The client's broker transport. Like a Celery client, it publishes messages to Redis or RabbitMQ and reads results
+// from Redis. Canvases go to the operator's canvas queue, or directly to the workers if they are small.
 import { revokeRequest } from '#core/celery/control-message.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
@@ -17,7 +19,7 @@ import { RabbitSender } from './rabbit-sender.ts';
 import { RedisSender } from './redis-sender.ts';
 import { ResultNotices } from './result-notices.ts';
 
-/** Throws `TypeError` for options that are no connection. */
+/** Throws `TypeError` if the options are not a valid connection. */
 export function openBroker({ canvasQueue = 'workflows', ...keys }: BrokerOptions): Transport {
   const given = Object.entries(keys).filter(([, value]) => value !== undefined);
   const [notText] = given.find(([, value]) => typeof value !== 'string') ?? [];
@@ -27,12 +29,14 @@ export function openBroker({ canvasQueue = 'workflows', ...keys }: BrokerOptions
   return new BrokerTransport(connection.value, canvasQueue);
 }
 
-/** Sends and reads as a Celery client does. */
+/** Sends tasks and reads results as a Celery client does. */
 class BrokerTransport implements Transport {
-  /** Before the id in the key of a result, and in its channel. */
+  /** The prefix of the id in a result's key, and in its pub/sub channel. */
   readonly #resultPrefix: string;
   readonly #canvasQueue: string;
-  /** With RabbitMQ, this is the Redis that keeps its books. */
+  /**
+   * The Redis that is the broker. With RabbitMQ it is the Redis of the results, which then has the in-flight records.
+   */
   readonly #brokerRedis: ClientRedis;
   readonly #resultsRedis: ClientRedis;
   readonly #broker: RedisBroker;
@@ -87,7 +91,7 @@ class BrokerTransport implements Transport {
     return this.#notices.listen(this.#resultPrefix + id, changed);
   }
 
-  /** The id is also marked in Redis, because a pool at zero has no worker that could hear the request. */
+  /** The id is also marked in Redis, because a pool that is scaled to zero has no worker to receive the broadcast. */
   async revoke(id: string, terminate: boolean): Promise<void> {
     await this.#direct.cancel(id);
     await this.#brokerRedis.explained(this.#broker.revoke(new Set([id]), terminate));

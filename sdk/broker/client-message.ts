@@ -1,3 +1,5 @@
+// Builds the Celery message for what the client sends. A plain task that names its queue becomes an ordinary task
+// message. Everything else becomes an `arpeggio.run` message for the operator's canvas queue.
 import { randomUUID } from 'node:crypto';
 import { isoOf } from '#core/base/iso-date.ts';
 import { arrayOf, objectOf } from '#core/base/json-span.ts';
@@ -35,7 +37,7 @@ type Draft = Omit<TaskMessageDraft, 'deliveryTag'>;
 export function messageOf(sending: Sending, facts: MessageFacts): ClientMessage {
   const draft = draftOf(sending, facts);
   const isForOperator = draft.task === runTask;
-  // By its parent the operator knows that a canvas may borrow the place of the run that waits for it.
+  // The parent id tells the operator that a canvas may borrow the permit of the run that waits for it.
   const parentId = (isForOperator ? runningTaskId() : undefined) ?? null;
   const headers = new Map([...encodeNamed(sending.trace ?? {}), ...(draft.headers ?? [])]);
   const whole = { ...draft, headers, parentId, deliveryTag: randomUUID(), origin: 'arpeggio-client' };
@@ -48,7 +50,10 @@ export function messageOf(sending: Sending, facts: MessageFacts): ClientMessage 
   };
 }
 
-/** A single task that names its queue goes there, as in Celery. Only the operator knows where others go, and has the cache. */
+/**
+ * A single task that names its queue goes there directly, as in Celery. Everything else goes to the operator, which has
+ * the routes and the result cache.
+ */
 function draftOf({ id, what, run }: Sending, facts: MessageFacts): Draft {
   if ('template' in what) {
     const kwargsText = objectOf(new Map([...encodeNamed(run), ['parameters', what.parameters]]));
@@ -65,7 +70,7 @@ function taskDraft({ task, args, kwargs, options }: CanvasNode, facts: MessageFa
     time === undefined ? null : isoOf(typeof time === 'number' ? facts.nowMs + time * 1_000 : time.getTime());
   return {
     ...{ task, argsText: arrayOf(args), kwargsText: objectOf(kwargs), ignoreResult },
-    // As in Celery, a countdown of 0 is none.
+    // As in Celery, a countdown of 0 counts as absent.
     eta: momentOf(options.countdown || options.eta),
     expires: momentOf(options.expires),
     timelimit: [timeLimit, softTimeLimit],
@@ -74,7 +79,7 @@ function taskDraft({ task, args, kwargs, options }: CanvasNode, facts: MessageFa
   };
 }
 
-/** A single task gets the id itself, so that the caller sees the task's own states and not those of a run. */
+/** A single task gets the caller's id, so that the caller sees the task's own states and not those of a run. */
 function runDraft(
   what: CanvasNode,
   { id, run }: Omit<Sending, 'what'>,
@@ -83,7 +88,7 @@ function runDraft(
   const isSingle = isSingleTask(what);
   const canvas = isSingle ? { ...what, options: { ...what.options, taskId: id } } : what;
   const argsText = arrayOf([signatureText(canvas, servesHighestFirst)]);
-  // The operator reads no longer message, so it could not report that under the id.
+  // The operator does not parse a longer message, so it could not report the error under the id.
   if (argsText.length > limits.sentCanvasBytes)
     throw new TypeError(
       `the canvas is more than ${limits.sentCanvasBytes / 2 ** 20} MiB long as JSON; pass addresses of large values`,

@@ -1,13 +1,15 @@
+// Wraps the client's Redis connection so that a failed command reports the real cause, such as an unreachable server or
+// a rejected account.
 import type { Redis } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
 import { describeRedisFailure } from '#io/redis/redis-failure.ts';
 
-/** A connection to a Redis whose errors say what is wrong with the server. */
+/** A Redis connection with descriptive errors. */
 export class ClientRedis {
   readonly client: Redis;
   readonly #address: RedisAddress;
-  /** Why there is no connection. A command that waited for one learns only that it was given up. */
+  /** The last connection error. A command that waited for the connection learns only that it was abandoned. */
   #trouble: string | undefined;
 
   constructor(address: RedisAddress, ca: string | undefined) {
@@ -16,7 +18,10 @@ export class ClientRedis {
     this.client.on('ready', () => (this.#trouble = undefined));
   }
 
-  /** The error has `retryable` unless the server refuses this account or command. */
+  /**
+   * Awaits a command, and rethrows its error with the cause. The error is `retryable` unless the server rejects the
+   * account or command.
+   */
   async explained<T>(call: Promise<T>): Promise<T> {
     try {
       return await call;

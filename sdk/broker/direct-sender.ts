@@ -1,4 +1,5 @@
-// Sends a small canvas straight to the queues of its first tasks, if the operator has left a rule that allows it.
+// Starts a small canvas as a worker-driven run: it records the run in Redis, and publishes its first tasks directly to
+// their queues, without going through the operator. That requires a rule that the operator has stored in Redis.
 import { randomUUID } from 'node:crypto';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
@@ -15,7 +16,7 @@ import type { ClientRedis } from './client-redis.ts';
 export interface DirectPorts {
   readonly connection: Connection;
   readonly canvasQueue: string;
-  /** The Redis that has the traffic rules, and that of the results. */
+  /** The Redis that has the traffic rules, and the Redis of the results. */
   readonly rules: ClientRedis;
   readonly results: ClientRedis;
   /** Rejects if the message may not have reached its queue. */
@@ -48,20 +49,23 @@ export class DirectSender {
     const { meta, chords, drafts } = run;
     const [name, reusedIds] = [workflowNameOf(draft.id), meta.steps.flatMap(({ id }) => id ?? [])];
     const verdict = await records.add({ name, meta, message: text, reusedIds, chords }).catch((error: unknown) => {
-      // An answer that was lost may be `Added`. The operator then finds the name taken, and its audit starts the canvas.
+      // The lost reply may have been `Added`. The operator then finds the name taken, and its audit starts the canvas.
       this.#known = { direct: Promise.resolve(undefined), readAtMs: performance.now() };
       return error;
     });
     if (verdict !== 'Added') return false;
     const published = await Promise.allSettled(drafts.map((each) => this.#ports.publish(messageOf(each))));
-    // Once one member of a group is sent the run has begun, and the audit sends the others.
+    // Once one member of a group is sent, the run has started, and the operator's audit sends the others.
     if (!published.every((each) => each.status === 'rejected')) return true;
     // The caller learns that the canvas was not sent, so the audit must not start it.
     await records.remove(name).catch(() => undefined);
     throw published[0]?.reason;
   }
 
-  /** Stops the workers from continuing a canvas, also while no operator runs. Never rejects: the revoke itself follows. */
+  /**
+   * Stops the workers from continuing a canvas, even while no operator runs. Never rejects, because the revoke itself
+   * follows.
+   */
   async cancel(id: string): Promise<void> {
     await (await this.#direct())?.records.request(workflowNameOf(id), 'Cancel').catch(() => false);
   }

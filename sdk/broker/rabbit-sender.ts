@@ -1,10 +1,12 @@
+// Publishes the client's task messages to RabbitMQ with publisher confirms, and broadcasts its revoke commands to
+// workers.
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { Publication } from '#io/brokers/broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { RabbitQuestions } from '#io/brokers/rabbitmq/rabbit-questions.ts';
 
-/** A client asks no questions, so it need not know the workers. */
+/** A client only broadcasts and expects no replies, so it need not track the workers. */
 const noWorkers = {
   ready: () => Promise.resolve(),
   names: () => [],
@@ -12,7 +14,7 @@ const noWorkers = {
   isConnected: () => Promise.resolve(false),
 };
 
-/** RabbitMQ as a client uses it. */
+/** The client's connection to RabbitMQ. */
 export class RabbitSender {
   readonly #transport: AmqpTransport;
   #control: RabbitQuestions | undefined;
@@ -21,7 +23,7 @@ export class RabbitSender {
     this.#transport = openAmqp({ address, ca, name: 'arpeggio-client' });
   }
 
-  /** Resolves to false if there is no such queue. It is not made: nobody would read it. */
+  /** Resolves to false if the queue does not exist. It is not declared, because nothing would consume it. */
   async publish(publication: Publication): Promise<boolean> {
     const [fate = 'Unknown'] = await this.#transport.publish([publication]);
     if (fate === 'Unknown') throw new Error('RabbitMQ did not confirm the message in time; it may have arrived');

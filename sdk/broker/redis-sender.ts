@@ -1,3 +1,5 @@
+// Publishes the client's task messages to a Redis broker. Messages that are sent at the same time are batched into one
+// script call.
 import type { Connection } from '#core/connection/connection.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { sendFromClientLua } from '#io/brokers/lua-scripts.ts';
@@ -10,7 +12,7 @@ import { JoinedCalls } from '#io/redis/joined-calls.ts';
 
 const sendFromClient = redisScript(sendFromClientLua);
 
-/** Redis as a client sends to it. Each list has calls of its own, so that a refusal concerns no other queue. */
+/** Each Redis list has its own batches, so that a rejection affects no other queue. */
 export class RedisSender {
   readonly #redis: ClientRedis;
   readonly #keys: BrokerKeys;
@@ -23,7 +25,10 @@ export class RedisSender {
     this.#lists = new QueueLists({ client: redis.client, prefix, told });
   }
 
-  /** Resolves to false for a canvas that the operator would not take. It is not sent: it would stay `PENDING` for ever. */
+  /**
+   * Resolves to false for a canvas that no operator would take. It is not sent, because it would stay `PENDING`
+   * forever.
+   */
   publish({ queue, priority, text, isForOperator }: ClientMessage): Promise<boolean> {
     const list = this.#lists.listFor(queue, priority);
     const name = `${isForOperator} ${list}`;
@@ -31,7 +36,7 @@ export class RedisSender {
     if (calls === undefined) {
       const place = [queue, list, this.#keys.bell(queue), isForOperator ? this.#keys.traffic : ''];
       calls = new JoinedCalls(async (texts) => {
-        // A program may name ever new queues.
+        // Drop the entry, because a program may use an unbounded number of queues.
         this.#open.delete(name);
         const call = sendFromClient.run(this.#redis.client, [], [...place, ...texts]);
         return (await this.#redis.explained(answered(call))) === 1;

@@ -1,11 +1,13 @@
+// Notifies the client through Redis pub/sub when a result is stored, so that `AsyncResult.get` does not depend on
+// polling.
 import type { Redis } from 'ioredis';
 import { JoinedCalls } from '#io/redis/joined-calls.ts';
 
-/** Hears when results are stored, over one connection for any number of ids. */
+/** The subscriptions for any number of task ids, over one connection. */
 export class ResultNotices {
   readonly #open: () => Redis;
   readonly #listeners = new Map<string, Set<() => void>>();
-  /** The channels that have got or lost listeners. */
+  /** The channels that have gained or lost listeners, batched. */
   readonly #changes = new JoinedCalls((channels) => this.#follow(channels));
   #subscriber: Redis | undefined;
 
@@ -13,7 +15,7 @@ export class ResultNotices {
     this.#open = open;
   }
 
-  /** The channel of a result has the name of its key. Returns a function that stops the calls. */
+  /** The channel of a result has the same name as its key. Returns a function that unsubscribes. */
   listen(channel: string, changed: () => void): () => void {
     this.#subscriber ??= this.#openSubscriber();
     const listeners = this.#listeners.get(channel) ?? new Set();
@@ -42,8 +44,8 @@ export class ResultNotices {
   }
 
   /**
-   * A result may be stored just before the subscription holds, so listeners are told then. Without a subscription, they
-   * look by themselves.
+   * A result may be stored just before the subscription is active, so listeners are notified once it is. Without a
+   * subscription, they poll.
    */
   async #follow(channels: readonly string[]): Promise<void> {
     const subscriber = this.#subscriber;

@@ -1,3 +1,5 @@
+// The client's Kubernetes transport, for programs without access to the broker. It creates a Workflow for each task or
+// canvas, and reads results from the Workflow's status and the data API.
 import { defined } from '#core/base/defined.ts';
 import { parseJson } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
@@ -36,12 +38,12 @@ export function openKubernetes(options: KubernetesOptions['kubernetes']): Transp
   return new KubernetesTransport(new KubeClient(credentials), namespace);
 }
 
-/** A UUID gives the name that the broker's way gives too. Any other id is the name itself. */
+/** A UUID gives the same name as for a canvas that was sent through the broker. Any other id is used as the name. */
 function workflowName(id: string): string {
   return uuid.test(id) ? `canvas-${id}` : id;
 }
 
-/** Makes a Workflow of each task and canvas. */
+/** Sends and reads through the Kubernetes API. */
 class KubernetesTransport implements Transport {
   readonly #client: KubeClient;
   readonly #namespace: string;
@@ -66,7 +68,8 @@ class KubernetesTransport implements Transport {
     if (workflow === undefined) return { ...readingOf(undefined), unavailable: this.#missing(id) };
     return readWorkflow(workflow, (taskId) =>
       this.#stored(taskId).catch((error: unknown) => {
-        // Status is enough for a Workflow that runs and for a small result. A large one is worth another try.
+        // Status is enough for a running Workflow and for a small result. For a large result, a transient error is
+        // rethrown so that the read is retried.
         const { status = {} } = workflow;
         const isNeeded = status.state === 'Succeeded' && !('result' in status);
         if (!isKubeError(error) || (error.retryable && isNeeded)) throw error;
@@ -85,14 +88,17 @@ class KubernetesTransport implements Transport {
     if (!hasEnded(workflow)) await patchSpec(this.#client, resources.workflows, workflow, { cancel: true });
   }
 
-  /** Deleting a Workflow that runs would cancel it. */
+  /** Deletes the Workflow only if it has ended, because deleting a running one would cancel it. */
   async forget(id: string): Promise<void> {
     const workflow = await this.#ownWorkflow(id, 'forgotten');
     if (workflow === undefined || !hasEnded(workflow)) return;
     await deleteObject(this.#client, resources.workflows, { namespace: this.#namespace, name: workflowName(id) });
   }
 
-  /** The client needs no right to list, and a name that does not exist proves the right to get. */
+  /**
+   * The client needs no permission to list, so this gets a name that does not exist, which proves the permission to
+   * get.
+   */
   async check(): Promise<void> {
     await this.#workflow('arpeggio-client-check');
   }
@@ -137,7 +143,7 @@ class KubernetesTransport implements Transport {
     }
   }
 
-  /** The option `queue` is the broker's name of a queue, and a Workflow names TaskQueues. */
+  /** Maps queue names to TaskQueues. The option `queue` is a name in the broker, while a Workflow names TaskQueues. */
   async #taskQueues(): Promise<TaskQueueOf> {
     const path = collectionPath(resources.taskQueues, this.#namespace);
     const { items } = JSON.parse(await this.#client.call({ method: 'GET', path })) as { items: readonly TaskQueue[] };

@@ -1,3 +1,5 @@
+// Converts the status of a Workflow, and task results from the data API, to the Celery state and result that
+// `AsyncResult` shows when the client uses the Kubernetes transport.
 import type { JsonText } from '#core/base/json-text.ts';
 import { isPythonJson } from '#core/base/python-json.ts';
 import { readyStatuses } from '#core/celery/result-meta.ts';
@@ -12,10 +14,12 @@ import type { Reading } from '../transport.ts';
 
 type Step = NonNullable<WorkflowStatus['steps']>[number];
 
-/** Reads Celery's result of a task through the data API. Undefined if there is none, or if this account gets none. */
+/**
+ * Reads a task's Celery result through the data API. Undefined if there is none, or if this account may not read it.
+ */
 export type ReadStored = (id: string) => Promise<TaskResultFields | undefined>;
 
-/** A Workflow as a client of the broker would see its canvas. */
+/** Returns the state that a client of the broker would see for the same canvas. */
 export async function readWorkflow(workflow: Workflow, readStored: ReadStored): Promise<Reading> {
   const { metadata, spec, status = {} } = workflow;
   if (hasEnded(workflow)) return readEnded(metadata.name, status, readStored);
@@ -30,7 +34,7 @@ async function readEnded(id: string, status: WorkflowStatus, readStored: ReadSto
   const shown = readingOf(endText(id, { status }));
   const { state, resultTaskId } = status;
   if ((state !== 'Succeeded' && state !== 'Failed') || resultTaskId === undefined) return shown;
-  // Status has the value as the API server keeps it, with sorted keys, and no traceback.
+  // Prefer the stored result: status has the value as the API server keeps it, with sorted keys and no traceback.
   const stored = await readStored(resultTaskId);
   const why = `status does not show it, and the data API gives this account no result ${resultTaskId}; allow it to get taskresults, or read that id by the broker`;
   const exact = stored === undefined ? { state: 'SUCCESS', unavailable: why } : readTask(stored);
@@ -46,7 +50,7 @@ async function readStep({ taskId, state }: Step, readStored: ReadStored): Promis
   const stored = taskId === undefined ? undefined : await readStored(taskId);
   if (stored === undefined) return { state: state === 'Running' ? 'STARTED' : 'PENDING', children: [] };
   const own = readTask(stored);
-  // Only the Workflow says when it has ended: it may still retry a task that has failed.
+  // Only the Workflow's status says when it has ended, because it may still retry a task that has failed.
   return readyStatuses.has(own.state) || own.unavailable !== undefined ? { state: 'STARTED', children: [] } : own;
 }
 
@@ -55,7 +59,7 @@ export function readTask({ state, result, error, traceback, bytes }: TaskResultF
     const [type = '', ...message] = error.split(': ');
     return { state, failure: { type, message: message.join(': '), traceback }, children: [] };
   }
-  // The data API cuts a long text off.
+  // The data API truncates a long result, which is then not valid JSON.
   if (result !== undefined && isPythonJson(result)) return { state, valueText: result as JsonText, children: [] };
   const unavailable = `it has ${bytes} bytes, which is too long for the Kubernetes API; read it by the broker`;
   return { state, unavailable, children: [] };

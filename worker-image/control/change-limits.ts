@@ -1,3 +1,4 @@
+// Handles Celery's remote control commands `rate_limit` and `time_limit` in the TypeScript worker.
 import type { Command } from './controlled-worker.ts';
 
 const unknownTask = { error: 'unknown task' };

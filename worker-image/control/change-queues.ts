@@ -1,12 +1,13 @@
+// Handles Celery's remote control commands `add_consumer` and `cancel_consumer` in the TypeScript worker.
 import type { Command } from './controlled-worker.ts';
 
 const nameless = { error: 'the name of the queue is missing' };
 
-/** Takes from one more queue until this worker ends, as Celery's workers do. */
+/** Consumes from one more queue until this worker exits, as Celery's workers do. */
 export const addConsumer: Command = ({ arguments: args }, { queues }) => {
   const { queue, exchange, routing_key: routingKey } = args;
   if (typeof queue !== 'string' || queue === '') return nameless;
-  // A client that says nothing about them sends null.
+  // A client that does not set them sends null.
   if ([exchange, routingKey].some((name) => typeof name === 'string' && name !== queue))
     return {
       error: `this worker knows queues by their names only: bind ${queue} in the broker, and leave out the exchange`,
@@ -15,7 +16,7 @@ export const addConsumer: Command = ({ arguments: args }, { queues }) => {
   return { ok: `add consumer ${queue}` };
 };
 
-/** Takes nothing more from a queue. What this worker has already runs to its end. */
+/** Stops consuming from a queue. Tasks that this worker has already claimed run to completion. */
 export const cancelConsumer: Command = ({ arguments: args }, { queues }) => {
   const { queue } = args;
   if (typeof queue !== 'string' || queue === '') return nameless;

@@ -1,3 +1,5 @@
+// The interface between the TypeScript worker and its handlers for Celery's remote control commands (`celery inspect`
+// and `celery control`).
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { LogicalClock } from '#core/celery/logical-clock.ts';
 import type { TaskInfos } from '../runtime/call-runner.ts';
@@ -11,7 +13,7 @@ import type { WorkerPorts, WorkerSettings } from '../runtime/worker-ports.ts';
 
 export type TimeLimits = Pick<TaskInfo, 'timeLimit' | 'softTimeLimit'>;
 
-/** The parts of a worker that Celery's remote control uses. */
+/** The parts of a worker that the commands use. */
 export interface ControlledWorker {
   readonly settings: WorkerSettings;
   readonly startedMs: number;
@@ -23,15 +25,15 @@ export interface ControlledWorker {
   readonly logicalClock: LogicalClock;
   readonly events: Pick<TaskEvents, 'turn'>;
   readonly rateLimits: Pick<RateLimits, 'change'>;
-  /** The texts of messages in the schedule that this worker shows to clients. Throws `BrokerUnavailable`. */
+  /** The messages in the schedule that this worker reports to clients. Throws `BrokerUnavailable`. */
   listScheduled(): Promise<readonly string[]>;
-  /** Changes the time limits of a task, in seconds. They count where the sender of a message set none. */
+  /** Changes the time limits of a task, in seconds. They apply where the sender of a message set none. */
   limitTime(task: string, limits: TimeLimits): void;
   revoke(ids: readonly string[], options: { readonly terminate: boolean }): readonly string[];
 }
 
-/** What commands need beside the worker. */
+/** What commands need in addition to the worker. */
 export type ControlPorts = Pick<WorkerPorts, 'nowMs' | 'heart' | 'onShutDown' | 'consumer' | 'log'>;
 
-/** Answers one command. The answer is JSON in the form of a Celery worker's answer. */
+/** Handles one command, and returns the reply as JSON in the form that a Celery worker uses. */
 export type Command = (request: ControlRequest, worker: ControlledWorker, ports: ControlPorts) => unknown;

@@ -1,3 +1,4 @@
+// Handles the `celery inspect` commands that list a worker's tasks: `active`, `scheduled` and `query_task`.
 import { errorText } from '#core/base/error-text.ts';
 import { isoOf, msOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -9,7 +10,7 @@ import { decodeMessage } from '../runtime/inflate.ts';
 import type { WorkerSettings } from '../runtime/worker-ports.ts';
 import type { Command, ControlledWorker } from './controlled-worker.ts';
 
-/** The tasks that run. */
+/** The running tasks. */
 export const active: Command = ({ arguments: args }, { runs, settings }) => {
   const read = args['safe'] === true ? shown : parsePythonJson;
   return runs.running.map(({ message, startedMs }) => ({
@@ -19,7 +20,10 @@ export const active: Command = ({ arguments: args }, { runs, settings }) => {
   }));
 };
 
-/** The tasks that wait in this worker and, unless the operator asks, the first ones in the schedule of its queues. */
+/**
+ * The tasks that wait for their eta in this worker and, unless the request comes from the operator, the first ones in
+ * the schedule of its queues.
+ */
 export const scheduled: Command = ({ arguments: args }, worker) => {
   const entryOf = (text: string, dueMs?: number): readonly object[] => {
     const message = messageOf({ text });
@@ -61,7 +65,7 @@ function waitingOf({ delayed, settings }: ControlledWorker, asked: ReadonlySet<u
     });
 }
 
-/** Celery cuts `argsrepr` to the same length. */
+/** Celery truncates `argsrepr` to the same length. */
 const shownCharacters = 1_024;
 
 function shown(text: string): string {
@@ -69,7 +73,7 @@ function shown(text: string): string {
 }
 
 /**
- * `read` turns the text of the arguments into what the answer shows. Parsing large arguments would block the worker's
+ * `read` converts the text of the arguments into what the reply shows. Parsing large arguments would block the worker's
  * tasks, so the caller may pass something cheaper.
  */
 function taskInfo(

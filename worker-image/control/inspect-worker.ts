@@ -1,3 +1,5 @@
+// Handles the `celery inspect` commands that describe the worker itself (`clock`, `conf`, `report`, `stats`,
+// `memsample`, `active_queues`, `registered`), with replies in Celery's format.
 import { release, type } from 'node:os';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
@@ -123,7 +125,7 @@ const usualItems = ['exchange', 'routing_key', 'rate_limit'];
 /** Tasks of Celery itself that our worker has as well. */
 const builtins = ['celery.accumulate', 'celery.map', 'celery.starmap'];
 
-/** The names of the tasks, each with those of the asked attributes that it has: `add [rate_limit=5/m]`. */
+/** The names of the tasks, each with those of the requested attributes that it has: `add [rate_limit=5/m]`. */
 export const registered: Command = ({ arguments: args }, { tasks }) => {
   const { taskinfoitems: asked } = args;
   const items = Array.isArray(asked) && asked.length > 0 ? (asked as unknown[]) : usualItems;

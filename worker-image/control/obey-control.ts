@@ -1,3 +1,5 @@
+// Subscribes the TypeScript worker to Celery's remote control (`celery inspect` and `celery control`), and dispatches
+// each command to its handler.
 import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
 import { unknownMethod } from '#core/celery/inspection.ts';
 import { addConsumer, cancelConsumer } from './change-queues.ts';
@@ -17,11 +19,11 @@ import {
   terminate,
 } from './steer-worker.ts';
 
-/** Always empty: every message that this worker keeps is either running or scheduled. */
+/** Always empty: every message that this worker holds is either running or scheduled. */
 const reserved: Command = () => [];
 const revoked: Command = (_request, worker) => worker.revoked;
 
-/** The commands of remote control by Celery's names. Old clients know some under a second name. */
+/** The handlers by Celery's command names. Old clients use a second name for some. */
 const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['active', active],
   ['dump_active', active],
@@ -59,7 +61,7 @@ const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['time_limit', timeLimit],
 ]);
 
-/** Answers remote control for as long as the worker's consumer is open. Never rejects. */
+/** Serves commands for as long as the worker's consumer is open. Never rejects. */
 export async function obeyControl(worker: ControlledWorker, ports: ControlPorts): Promise<void> {
   const { consumer, log } = ports;
   try {

@@ -1,10 +1,12 @@
+// Handles the Celery remote control commands that act on the worker: revoking tasks, the `hello` of mingle, enabling
+// and disabling events, heartbeat and shutdown.
 import { errorText } from '#core/base/error-text.ts';
 import { greetedIds, revokedIds } from '#core/celery/control-message.ts';
 import type { Command } from './controlled-worker.ts';
 
 /** Celery's workers exchange their revoked ids when they start. */
 export const hello: Command = (request, worker) => {
-  // A worker greets all others, and so hears itself.
+  // A worker broadcasts its greeting, and so receives its own.
   if (request.arguments['from_node'] === worker.settings.hostname) return null;
   worker.revoke(greetedIds(request), { terminate: false });
   return { revoked: worker.revoked, clock: worker.logicalClock.forward() };
@@ -21,7 +23,10 @@ export const revoke: Command = (request, worker) => {
 export const terminate: Command = (request, worker, ports) =>
   revoke({ ...request, arguments: { ...request.arguments, terminate: true } }, worker, ports);
 
-/** Revokes a unique call for all its callers. The answer does not wait for the broker, which names the survivor. */
+/**
+ * Revokes a deduplicated call for all its callers. The reply does not wait for the broker, which knows the id of the
+ * primary call.
+ */
 export const revokeUnique: Command = (request, worker, { consumer: { survivors }, log }) => {
   const ids = revokedIds(request);
   if (ids.length === 0) return { error: `${request.method} has no task_id; give the id of a call` };
@@ -43,19 +48,22 @@ export const disableEvents: Command = (_request, { events }) => ({
   ok: events.turn(false) ? 'task events disabled' : 'task events already disabled',
 });
 
-/** Readers of events ask for it when they begin, to learn which workers there are. */
+/** Event monitors request a heartbeat when they start, to discover the workers. */
 export const heartbeat: Command = (_request, _worker, { heart }) => {
   heart?.beat();
   return null;
 };
 
-/** As in Celery, nobody gets an answer. */
+/** As in Celery, there is no reply. */
 export const shutdown: Command = (_request, _worker, { onShutDown }) => {
   onShutDown?.();
   return undefined;
 };
 
-/** Refuses what the WorkerPool decides, and names the field to change. */
+/**
+ * Returns a handler that refuses to change a setting that the WorkerPool manages, and names the field to change
+ * instead.
+ */
 export function refusal(field: string): Command {
   return () => ({ error: `the WorkerPool decides this for all of its workers: change ${field} there` });
 }

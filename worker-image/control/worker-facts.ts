@@ -1,12 +1,15 @@
 type Fields = Readonly<Record<string, unknown>>;
 
-/** What `inspect` tells about a worker's surroundings. It contains no password. */
+/**
+ * The static information that a worker reports to `celery inspect`: its version, settings and broker. It contains no
+ * password.
+ */
 export interface WorkerFacts {
   readonly version: string;
-  /** Under the names of Celery's settings: how this worker was set up. */
+  /** This worker's configuration, under the names of Celery's settings. */
   readonly conf: Fields;
-  /** Further settings of Celery, with the values that describe how this worker always behaves. */
+  /** Further Celery settings, with the values that describe how this worker always behaves. */
   readonly defaults: Fields;
-  /** The server of the queues, as kombu describes a connection. */
+  /** The broker, in the form in which kombu describes a connection. */
   readonly broker: object;
 }

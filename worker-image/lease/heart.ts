@@ -1,12 +1,14 @@
+// Publishes Celery's worker events (`worker-online`, `worker-heartbeat`, `worker-offline`), by which monitors such as
+// Flower see the worker. It runs in the lease thread, so tasks cannot block it.
 import { loadavg, type } from 'node:os';
 import { LogicalClock } from '#core/celery/logical-clock.ts';
 import { newEvent, ownIdent, type CeleryEvent } from '#core/celery/event.ts';
 import { TaskTally } from '../runtime/task-tally.ts';
 
-/** Celery's workers send a heartbeat as often. Its readers believe a worker dead that is silent for twice this time. */
+/** The same interval as Celery's workers. Monitors consider a worker dead after twice this time without a heartbeat. */
 const EVERY_SECONDS = 2;
 
-/** What the events about a worker tell, with the memory that its main thread writes. */
+/** The contents of the events. `clock` and `tally` are shared memory that the main thread writes. */
 export interface HeartData {
   readonly hostname: string;
   readonly version: string;
@@ -22,7 +24,6 @@ export interface EventPublisher {
 
 type HeartEvent = 'worker-online' | 'worker-heartbeat' | 'worker-offline';
 
-/** Sends Celery's events about the worker itself. */
 export class Heart {
   readonly #data: HeartData;
   readonly #events: EventPublisher;
@@ -37,7 +38,7 @@ export class Heart {
     this.#tally = new TaskTally(data.tally);
   }
 
-  /** Never rejects. A slow server gets no second event. */
+  /** Never rejects. Skips a heartbeat while the previous event is still being sent. */
   async send(event: HeartEvent): Promise<void> {
     if (this.#isSending && event === 'worker-heartbeat') return;
     this.#isSending = true;
@@ -46,7 +47,7 @@ export class Heart {
     const fields = { freq: EVERY_SECONDS, active, processed, loadavg: loadavg().map(twoDigits) };
     const software = { sw_ident: ownIdent, sw_ver: version, sw_sys: type() };
     const source = { hostname, pid: process.pid, logicalClock: this.#clock, nowMs: Date.now };
-    // An account may lack the right, and a connection may be away: the worker works without.
+    // The account may lack the permission, or the connection may be down. The worker works without events.
     await this.#events.publish(newEvent(event, { ...fields, ...software }, source)).catch(() => undefined);
     this.#isSending = false;
   }

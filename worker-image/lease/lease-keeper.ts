@@ -1,13 +1,15 @@
+// The main thread's side of the worker's lease: starts the thread that renews it (`lease-thread.ts`), and keeps that
+// thread informed of which messages the worker holds.
 import { Worker } from 'node:worker_threads';
 import { errorText } from '#core/base/error-text.ts';
 import type { Heart, LeaseBooks, WorkerLog } from '../runtime/worker-ports.ts';
 import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-message.ts';
 
 const ENDED_WITHIN_MS = 2_000;
-/** Changes are sent to the lease thread after this time. It never hears of a message that was released meanwhile. */
+/** Changes are sent to the lease thread after this delay. A message that is released meanwhile is never sent to it. */
 const SEND_WITHIN_MS = 20;
 
-/** The program of the lease thread lies beside this file, both in the sources and in the bundle. */
+/** The script of the lease thread is next to this file, both in the sources and in the bundle. */
 const leaseThreadUrl = new URL(
   import.meta.url.endsWith('.ts') ? './lease-thread.ts' : './lease-thread.mjs',
   import.meta.url,
@@ -18,11 +20,12 @@ export interface LeaseEvents {
   readonly onGone: (tags: readonly string[]) => void;
   /** The lease thread has ended, so nothing renews the lease any more. */
   readonly onEnd: (why: string) => void;
-  /** Whether a task runs in the main thread. It could block the timer, so new claims are sent without one. */
+  /**
+   * Whether a task runs in the main thread. It could block the timer, so new claims are then sent without the delay.
+   */
   readonly mayBlock: () => boolean;
 }
 
-/** Tells the lease thread, from the main thread, which messages this worker has claimed. */
 export class LeaseKeeper implements LeaseBooks, Heart {
   readonly #worker: Worker;
   readonly #begun = Promise.withResolvers<undefined>();

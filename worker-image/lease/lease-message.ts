@@ -1,3 +1,4 @@
+// The messages between the worker's main thread and the thread that renews its lease (`lease-thread.ts`).
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import type { HeartData } from './heart.ts';
@@ -5,7 +6,7 @@ import type { HeartData } from './heart.ts';
 /** The `workerData` of the lease thread. */
 export interface LeaseThreadData {
   readonly address: RedisAddress;
-  /** The RabbitMQ that carries messages and events. Absent when the Redis itself does. */
+  /** The RabbitMQ that carries messages and events. Undefined when the Redis is the broker. */
   readonly amqp: AmqpAddress | undefined;
   readonly ca: string | undefined;
   readonly connectionFolder?: string | undefined;
@@ -18,13 +19,13 @@ export interface LeaseThreadData {
 }
 
 export type ToLeaseThread =
-  /** Tags that the worker has claimed, and tags that it has released since. */
+  /** Delivery tags that the worker has claimed, and those that it has released since. */
   | { readonly kind: 'Held'; readonly took: readonly string[]; readonly released: readonly string[] }
-  /** How many tasks may run at present. Undefined means the worker's full concurrency. */
+  /** The current capacity: how many tasks may run at present. Undefined means the worker's full concurrency. */
   | { readonly kind: 'Room'; readonly room: number | undefined }
-  /** The worker may be asked about itself from now on. */
+  /** The worker is ready for remote control from now on, so heartbeats begin. */
   | { readonly kind: 'Online' }
-  /** Send one heartbeat more. */
+  /** Send an extra heartbeat. */
   | { readonly kind: 'Beat' }
   | { readonly kind: 'End' };
 

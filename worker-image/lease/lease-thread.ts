@@ -1,3 +1,6 @@
+// The thread that renews the worker's lease in Redis and the timestamps of its in-flight messages, and sends Celery's
+// heartbeat. It is a separate thread because user code may block the main one, which must not make the worker look
+// dead.
 import { parentPort, workerData } from 'node:worker_threads';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { RabbitEvents } from '#io/brokers/rabbitmq/rabbit-events.ts';
@@ -9,10 +12,6 @@ import { TaskTally } from '../runtime/task-tally.ts';
 import { Heart } from './heart.ts';
 import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-message.ts';
 
-/**
- * The worker's lease and the scores of its messages are renewed in a thread of their own, which also sends Celery's
- * heartbeat. User code may block the main thread, and nobody must take the worker for dead because of that.
- */
 const RENEW_EVERY_MS = 2_000;
 
 const port = parentPort;
@@ -39,7 +38,7 @@ async function renew(): Promise<void> {
     const tags = [...held];
     const text = { pool, slots, busy: held.size, room, queues, ...work.read(Date.now()) };
     const missing = await lease.renew(text, tags);
-    // A message that was released while the request was on its way is not lost.
+    // A message that was released while the request was in progress is not lost.
     const gone = missing.filter((tag) => held.delete(tag));
     if (gone.length > 0) tell({ kind: 'Gone', tags: gone });
   } catch (error) {
@@ -49,7 +48,7 @@ async function renew(): Promise<void> {
 
 let isRenewing = false;
 
-/** Renews the lease unless a renewal is still on its way: a slow server gets no second request. */
+/** Renews the lease unless a renewal is still in progress, so that a slow server gets no second request. */
 function tick(): void {
   if (isOnline) void heart.send('worker-heartbeat');
   if (isRenewing) return;

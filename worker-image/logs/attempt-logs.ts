@@ -1,3 +1,6 @@
+// Captures the tail of what each task attempt logs and prints, and stores it in Redis: when the attempt fails (or
+// always, if the pool says so), and periodically while it runs. After a crash it recovers the output from the journal
+// file (`journal.ts`).
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { logLimits, type KeptLog, type LogState } from '#core/logs/kept-log.ts';
@@ -22,17 +25,17 @@ interface Written {
   wasSaved: boolean;
 }
 
-/** A Redis that is away must not keep the worker from starting or ending. */
+/** An unreachable Redis must not keep the worker from starting or exiting. */
 const FLUSH_MS = 2_000;
-/** Shorter tasks would notice the time that the journal takes. */
+/** Shorter tasks skip the journal, whose writes would slow them noticeably. */
 const QUICK_MS = 50;
 
-/** Keeps the end of what attempts log and print. One that writes nothing and succeeds costs one look into a map. */
+/** An attempt that writes nothing and succeeds costs only one map lookup. */
 export class AttemptLogs implements RunLogs {
   readonly #options: AttemptLogsOptions;
   readonly #sender: LogSender;
   readonly #written = new ChurnMap<LoggedRun, Written>();
-  /** The tasks whose last call that wrote anything succeeded quickly. */
+  /** The names of tasks whose last call with any output succeeded quickly. */
   readonly #quick = new Set<string>();
   #isSaveDue = false;
 
@@ -44,7 +47,7 @@ export class AttemptLogs implements RunLogs {
     this.#sender = new LogSender({ ...options, onDone });
   }
 
-  /** If a quick task kills its worker after all, its message comes again, and that attempt has the journal. */
+  /** If a quick task kills its worker after all, its message is redelivered, and that attempt uses the journal. */
   begin(run: LoggedRun): CallLogging {
     run.isJournaled = run.message.redelivered || !this.#quick.has(run.message.task);
     return run.isJournaled ? Math.floor(run.startedMs) : 'InMemory';
@@ -75,25 +78,25 @@ export class AttemptLogs implements RunLogs {
     if (written.wasSaved) this.#send(attempt, state, { text: '', isCut: false });
   }
 
-  /** Keeps what attempts wrote with which an earlier process of this pod has died. */
+  /** Stores the output of attempts that were running when an earlier process of this pod died. */
   rescue(all: readonly Rescued[]): void {
     for (const { text, hasStart, ...attempt } of all) {
       const tail = new LogTail();
       tail.add(text);
       const end = tail.read();
-      // A short rest must not replace the earlier lines that were saved while the attempt ran.
+      // A short remainder must not replace the earlier lines that were saved while the attempt ran.
       const beganAtMs = attempt.beganAtMs + Number(!hasStart && !end.isCut);
       this.#send({ ...attempt, beganAtMs }, 'Lost', { text: end.text, isCut: end.isCut || !hasStart });
     }
   }
 
-  /** Stores all that there is, also of attempts that run. */
+  /** Stores all captured output, including that of running attempts. */
   async flush(): Promise<void> {
     this.#saveRunning(Infinity);
     await Promise.race([this.#sender.flush(), pause(this.#options, FLUSH_MS)]);
   }
 
-  /** The worker's own line about the end, as it stands in the log of the pod. */
+  /** Appends the worker's own log line about the failure, as it appears in the pod's log. */
   #addFailure(run: LoggedRun, outcome: Outcome): void {
     const at =
       (level: LogLevel) =>
@@ -111,7 +114,7 @@ export class AttemptLogs implements RunLogs {
     });
   }
 
-  /** For the case that the whole pod goes without warning. */
+  /** Saves the output of running attempts, in case the whole pod disappears without warning. */
   #saveRunning(beganBeforeMs: number): void {
     for (const [run, written] of this.#written) {
       if (!written.hasGrown) continue;

@@ -1,3 +1,5 @@
+// Copies what a task logs and prints into the journal file (`journal.ts`), so that its last lines survive if the
+// process is killed.
 import { logLimits } from '#core/logs/kept-log.ts';
 import type { CallHost, TaskCall } from '../tasks/call.ts';
 import { journalLine } from './journal.ts';
@@ -5,7 +7,10 @@ import { keptLine } from './kept-line.ts';
 
 type Output = Pick<CallHost, 'log' | 'print'>;
 
-/** The host of a call whose log is kept. What the call writes goes into the journal first, in the thread that runs it. */
+/**
+ * Wraps the host of a call whose log is journaled. Output goes into the journal first, in the thread that runs the
+ * call.
+ */
 export function withJournal<Host extends Output>(
   host: Host,
   { request, logging }: TaskCall,

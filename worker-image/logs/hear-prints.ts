@@ -1,16 +1,18 @@
+// Patches `process.stdout` and `process.stderr`, so that what a task prints (as with `console.log`) is attributed to
+// its call and stored with its log.
 import { isUtf8 } from 'node:buffer';
 import { logLimits } from '#core/logs/kept-log.ts';
 import { printTaker } from '../tasks/context.ts';
 
 type Within = 'Worker' | 'Thread' | 'Process';
 
-/** One more than is kept, so that the cut is noticed. */
+/** One more than is stored, so that truncation is detected. */
 const most = logLimits.attemptBytes + 1;
 
 /**
- * Tells a task's call what its code writes to stdout and stderr in this thread, as with `console.log`. Node would send the
- * text of a task thread to the main thread in any case, so one message serves for both. The worker reads the
- * streams of a task process, so there a task is told only what is not written to them.
+ * Passes what a task's code writes in this thread to its call. Node would send the output of a task thread to the main
+ * thread in any case, so one message serves both purposes. The worker reads the streams of a task process itself, so
+ * there the call gets only what is not written to them.
  */
 export function hearPrints(within: Within = 'Worker'): void {
   for (const name of ['stdout', 'stderr'] as const) {
@@ -30,7 +32,10 @@ export function hearPrints(within: Within = 'Worker'): void {
   }
 }
 
-/** The text, if it goes to the worker as a message. That keeps its place among the lines that the task logs. */
+/**
+ * Returns the text if it is to go to the worker as a message, which keeps it in order with the lines that the task
+ * logs.
+ */
 function sent(chunk: unknown, within: Within): string | undefined {
   if (typeof chunk === 'string') return within === 'Worker' ? undefined : chunk;
   const isText = within === 'Process' && chunk instanceof Uint8Array && isUtf8(chunk);

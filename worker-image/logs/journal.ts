@@ -1,16 +1,15 @@
+// The journal: a ring buffer in a file, into which each thread writes its task's log lines immediately. It is for a
+// process that is killed: the file outlives the container, and the next one recovers what the unfinished attempts
+// wrote.
 import { openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { jsonIn } from '#core/base/json-fields.ts';
 import type { KeptLog } from '#core/logs/kept-log.ts';
 
-/*
- * The journal is a ring in a file, into which each thread writes the lines of its task at once. It is there for a process
- * that is killed: the file outlasts the container, and the next one keeps what the unfinished attempts wrote.
- */
 
 export type LoggedAttempt = Pick<KeptLog, 'id' | 'task' | 'retries' | 'beganAtMs'>;
 
-/** Without more than the first two, it says that the attempt needs no rescue. `order` counts the lines of a thread. */
+/** An entry with only the first two fields marks the attempt as ended. `order` numbers the lines of a thread. */
 type Entry = readonly [
   id: string,
   beganAtMs: number,
@@ -33,7 +32,9 @@ const sharedAs = 'arpeggio.journal';
 let ring = getEnvironmentData(sharedAs) as Ring | undefined;
 let order = 0;
 
-/** Begins an empty journal for this thread and those that it starts from now on. Throws if the file cannot be made. */
+/**
+ * Starts an empty journal for this thread and those that it starts from now on. Throws if the file cannot be created.
+ */
 export function openJournal(path: string): void {
   rmSync(path, { force: true });
   ring = { file: openSync(path, 'wx', 0o600), written: new Uint32Array(new SharedArrayBuffer(4)) };
@@ -64,11 +65,11 @@ function append(entry: Entry): void {
 
 export interface Rescued extends LoggedAttempt {
   readonly text: string;
-  /** False if other lines have overwritten its first ones. */
+  /** False if its first lines were overwritten. */
   readonly hasStart: boolean;
 }
 
-/** What the attempts wrote that had not ended when an earlier process did. */
+/** Returns the output of the attempts that had not ended when an earlier process died. */
 export function readJournal(path: string): readonly Rescued[] {
   const entries = entriesIn(path);
   return [...Map.groupBy(entries, ([id, beganAtMs]) => `${id} ${beganAtMs}`).values()].flatMap((own) => {
@@ -82,7 +83,7 @@ export function readJournal(path: string): readonly Rescued[] {
 function entriesIn(path: string): readonly Entry[] {
   try {
     const bytes = readFileSync(path);
-    // An entry may go on at the start of the file.
+    // An entry may wrap around to the start of the file.
     const text = Buffer.concat([bytes, bytes.subarray(0, Math.max(0, bytes.indexOf('\n')))]).toString();
     return text
       .split('\n')

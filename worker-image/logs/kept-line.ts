@@ -1,9 +1,10 @@
+// Formats an entry that a task logged as a line of plain text, for the log that is stored with its attempt.
 import type { LogLevel } from '../tasks/call.ts';
 
 const levels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'];
 const least = levels.indexOf(process.env['ARPEGGIO_LOG_LEVEL']?.toLowerCase() ?? 'info');
 
-/** An entry of a task's log as people read it. Empty below the worker's level: what the pod does not log is not kept. */
+/** Returns '' below the worker's log level: what the pod does not log is not stored either. */
 export function keptLine(level: LogLevel, message: unknown, fields: object | null): string {
   if (levels.indexOf(level) < least) return '';
   let line = `${new Date().toISOString()} ${level} ${typeof message === 'string' ? message : textOf(message)}`;

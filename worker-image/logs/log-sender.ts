@@ -1,3 +1,5 @@
+// A bounded queue that writes the logs of task attempts to Redis in the background, and retries. No task waits for it,
+// or fails because of it.
 import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { logLimits, type KeptLog } from '#core/logs/kept-log.ts';
@@ -8,16 +10,15 @@ export interface SenderPorts extends Pick<WorkerClock, 'after'> {
   /** Resolves to false if Redis is too full for logs. */
   readonly write: (logs: readonly KeptLog[]) => Promise<boolean>;
   readonly log: Pick<WorkerLog, 'warn'>;
-  /** Hears of each log that is stored, or never will be. */
+  /** Called for each log that was stored or dropped. */
   readonly onDone: (log: KeptLog) => void;
 }
 
 const AGAIN_MS = 5_000;
 
-/** Stores logs in the background. No task waits for it, and no trouble of it reaches one. */
 export class LogSender {
   readonly #ports: SenderPorts;
-  /** The latest of each attempt. */
+  /** The latest log of each attempt. */
   readonly #waiting = new Map<string, KeptLog>();
   #sending: Promise<unknown> = Promise.resolve();
   #isDue = false;
@@ -37,7 +38,7 @@ export class LogSender {
     this.#sendAfter(logLimits.sendMs);
   }
 
-  /** Sends what waits. Resolves to whether Redis has answered. */
+  /** Sends the queued logs. Resolves to whether Redis has accepted them. */
   flush(): Promise<boolean> {
     const sent = this.#sending.then(() => this.#send());
     this.#sending = sent;
@@ -80,7 +81,7 @@ export class LogSender {
   }
 }
 
-/** These give way to the logs of failures. */
+/** When the queue is full, these logs are dropped before those of failures. */
 function isSpare({ state }: KeptLog): boolean {
   return state === 'Unfinished' || state === 'Succeeded';
 }

@@ -3,13 +3,13 @@ import { logLimits, type KeptLog } from '#core/logs/kept-log.ts';
 
 const most = logLimits.attemptBytes;
 
-/** The end of what one attempt wrote. */
+/** A bounded buffer that retains the last bytes of one task attempt's log output. */
 export class LogTail {
   #text = '';
 
   add(text: string): void {
     this.#text += text;
-    // One more than fits remains, so that `read` sees that something was dropped.
+    // Slightly more than fits is retained, so that `read` detects the truncation.
     if (this.#text.length > 2 * most) this.#text = cutBefore(this.#text, most + 2);
   }
 

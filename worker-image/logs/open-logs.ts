@@ -1,3 +1,5 @@
+// Sets up the capture of task logs when the worker starts: recovers the journal of a crashed predecessor, opens a new
+// one, and hooks stdout and stderr.
 import { hash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,7 +19,7 @@ export interface OpenLogs {
   close(): Promise<void>;
 }
 
-/** Begins to keep logs, unless the pool wants none. Call it before the first thread starts. `write` may wait for Redis. */
+/** Returns undefined if the pool keeps no logs. Call it before the first thread starts. `write` may wait for Redis. */
 export function openLogs(config: Config, log: WorkerLog, write: SenderPorts['write']): OpenLogs | undefined {
   const { keepLogs, podName: pod, pool, podUid, connection } = config;
   if (keepLogs === 'None') return undefined;
@@ -38,7 +40,7 @@ export function openLogs(config: Config, log: WorkerLog, write: SenderPorts['wri
       try {
         rmSync(path);
       } catch {
-        // It could not be made, or a task has removed it.
+        // The file could not be created, or a task has removed it.
       }
     },
   };

@@ -1,3 +1,4 @@
+// Implements Celery's built-in task `celery.accumulate`, which just returns its arguments, in the TypeScript worker.
 import { elements, entries } from '#core/base/json-span.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';

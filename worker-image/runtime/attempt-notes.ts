@@ -1,3 +1,5 @@
+// Reports the start and end of each task attempt to Redis as attempt events, in batches in the background. The operator
+// aggregates them into counts, failure groups and costs.
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { AttemptEnd } from '#core/attempts/attempt-end.ts';
 import { noteLimits, noteTimes, replacesHeader, type AttemptNote } from '#core/attempts/attempt-note.ts';
@@ -27,13 +29,13 @@ interface Attempt {
   traceback: string | undefined;
   /** Whether it is among the changed attempts. */
   isChanged: boolean;
-  /** When the operator was last told that it runs. */
+  /** When the operator was last notified that the attempt is running. */
   toldAtMs: number | undefined;
 }
 
 /**
- * Writes the record of this worker's attempts in the background, in batches. An attempt that begins and ends within one
- * batch is one note. The operator is told only what results do not tell it: that a task of a Workflow runs for long.
+ * An attempt that begins and ends within one batch produces one event. The engine is notified directly only of what
+ * results cannot tell it: that a Workflow's task has been running for a while.
  */
 export class AttemptNotes {
   readonly #options: AttemptNotesOptions;
@@ -72,7 +74,7 @@ export class AttemptNotes {
     if (delivery.suspicion !== undefined) void this.#write();
   }
 
-  /** Without `end`, the message now belongs to another worker, whose notes count. */
+  /** Without `end`, the message now belongs to another worker, whose events count. */
   ended(delivery: Delivery, end?: AttemptEnd, traceback?: string | null): void {
     const attempt = this.#running.get(delivery);
     if (attempt === undefined) return;
@@ -88,7 +90,10 @@ export class AttemptNotes {
     this.#change(attempt);
   }
 
-  /** Sends what is left, and waits for no answer: a Redis that is away must not keep the worker from ending. */
+  /**
+   * Sends the remaining events without waiting for the reply: an unreachable Redis must not keep the worker from
+   * exiting.
+   */
   close(): void {
     this.#isClosed = true;
     this.#running.clear();
@@ -124,14 +129,15 @@ export class AttemptNotes {
     const [first, ...others] = this.#batches.make(changed, this.#running, Math.floor(nowMs()));
     if (first === undefined && latest.size === 0) return;
     try {
-      // All are sent before a note can change. Otherwise an end would stand in this batch and in the next.
+      // All batches are sent before an event can change. Otherwise an end could appear in this batch and in the next.
       await Promise.all([
         write({ batch: first, latest }),
         ...others.map((batch) => write({ batch, latest: new Map() })),
       ]);
     } catch (error) {
       if (first !== undefined) this.#batches.noteLoss(first.lostSinceMs ?? first.atMs - noteTimes.batchMs);
-      // Results say the same, so the notes are not kept. What the operator was told expires by itself.
+      // The events are not retried, because results have the same information. The keys for the engine expire by
+      // themselves.
       if (!this.#hasWarned) this.#options.log.warn({ error: errorText(error) }, 'the record of attempts has a gap');
       this.#hasWarned = true;
     }

@@ -4,8 +4,8 @@ import type { WorkerLog } from './worker-ports.ts';
 const FREE_WITHIN_MS = 60_000;
 
 /**
- * Threads that have no call, but are blocked by code that an earlier call left running. That code may do something
- * useful, such as a delayed flush, so it gets a minute before its thread is ended.
+ * Tracks task threads that have no call, but are blocked by code that an earlier call left running. That code may do
+ * something useful, such as a delayed flush, so it gets a minute before its thread is terminated.
  */
 export class BlockedThreads {
   readonly #log: Pick<WorkerLog, 'warn'> | undefined;
@@ -17,7 +17,7 @@ export class BlockedThreads {
     this.#most = most;
   }
 
-  /** Whether no further thread should be begun. Otherwise each task that blocks its thread would add another. */
+  /** Whether no further thread should be started. Otherwise each task that blocks its thread would add another. */
   get isFull(): boolean {
     return this.#timers.size >= this.#most;
   }

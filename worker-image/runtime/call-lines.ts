@@ -1,22 +1,21 @@
+// Groups very short task calls into batches that one thread runs sequentially, because waking a thread for each would
+// take many times longer than the call itself.
 import type { TaskCall } from '../tasks/call.ts';
 
-/** How long all calls of a line are expected to take together. */
+/** The maximum expected duration of all calls of a batch together. */
 const LINE_MS = 1;
 /** The expected time of a task is a moving average over about this many calls. */
 const WINDOW = 16;
 /** A longer call counts as this long. Its thread may only have lost the CPU, which says nothing about the task. */
 const MAX_SAMPLE_MS = 2 * LINE_MS;
-/** Each time a task holds up a line, its lines get this many times shorter. */
+/** Each time a task stalls a batch, its batches get this many times shorter. */
 const HELD_UP_FACTOR = 4;
 
-/**
- * Puts quick calls into lines, which one thread runs call by call. To wake a thread for each of them would take many
- * times as long as they do. A task is quick if its latest calls were.
- */
+/** Estimates the duration of each task from its latest calls, and batches those that are quick. */
 export class CallLines {
   readonly #estimates = new Map<string, { ms: number; samples: number }>();
 
-  /** Notes how long a call of a task took. */
+  /** Records how long a call of a task took. */
   took(task: string, ms: number): void {
     let estimate = this.#estimates.get(task);
     if (estimate === undefined) this.#estimates.set(task, (estimate = { ms: 0, samples: 0 }));
@@ -24,14 +23,17 @@ export class CallLines {
     estimate.ms += (Math.min(ms, MAX_SAMPLE_MS) - estimate.ms) / estimate.samples;
   }
 
-  /** A call of this task has held up its line. After three times in a row, its calls run alone until they are quick again. */
+  /**
+   * Records that a call of this task has stalled its batch. After three stalls in a row, its calls run alone until they
+   * are quick again.
+   */
   heldUp(task: string): void {
     const estimate = this.#estimates.get(task);
     if (estimate === undefined) return;
     estimate.ms = Math.min(Math.max(estimate.ms * HELD_UP_FACTOR, LINE_MS / HELD_UP_FACTOR ** 2), MAX_SAMPLE_MS);
   }
 
-  /** Divides calls into lines, in their order. A call that is not known to be quick is a line by itself. */
+  /** Divides calls into batches, in order. A call that is not known to be quick is a batch by itself. */
   of<Item extends { readonly call: TaskCall }>(calls: readonly Item[]): readonly (readonly Item[])[] {
     const lines: Item[][] = [];
     let [line, lineMs]: [Item[], number] = [[], Infinity];

@@ -1,3 +1,5 @@
+// Handles an errback carrier: the message with which the engine has a worker call the errbacks of a failed task, in a
+// form that unmodified Celery workers also understand (`core/celery/carrier.ts`).
 import { decodeCarrier, type Carrier } from '#core/celery/carrier.ts';
 import { celeryException, encodeException, exceptionRepr } from '#core/celery/exception.ts';
 import { decodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
@@ -20,8 +22,8 @@ export interface CarryPorts {
   readonly settler: Settler;
   readonly context: SettleContext;
   /**
-   * Runs a task in this worker. Resolves to undefined when the worker cut the task off while draining. The carrier
-   * message then goes back to its queue.
+   * Runs a task in this worker. Resolves to undefined if the worker killed the task while draining. The carrier message
+   * is then requeued.
    */
   readonly run: (message: TaskMessage) => Promise<Outcome | undefined>;
 }

@@ -1,3 +1,5 @@
+// Explains why a task's child process died: its exit code or signal, and whether the kernel's OOM killer did it, judged
+// by the cgroup's kill counter.
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { byExitCode, bySignal, memoryText, outOfMemory, unknownCause } from '#core/deaths/death-cause.ts';
@@ -5,26 +7,26 @@ import type { Outcome } from '#core/execution/outcome.ts';
 
 type Lost = Extract<Outcome, { kind: 'Lost' }>;
 
-/** The arguments of a child's `exit` event. */
+/** Takes the arguments of a child's `exit` event, and returns the outcome of its task. */
 export type ChildDeath = (code: number | null, signal: NodeJS.Signals | null) => Lost;
 
 interface Memory {
-  /** How many processes of this cgroup the kernel has killed for memory. */
+  /** How many processes of this cgroup the OOM killer has killed. */
   readonly kills: number;
   readonly limit: string | undefined;
 }
 
-/** Tells why child processes died. The kernel only counts its kills, so each kill explains one death. */
+/** The kernel only counts its kills, so each kill is attributed to one death. */
 export class ChildDeaths {
   readonly #read: (path: string) => string;
   #explained = 0;
 
-  /** `read` gives the text of a file, and is empty if there is none. */
+  /** `read` returns the text of a file, or '' if there is none. */
   constructor(read: (path: string) => string = textOf) {
     this.#read = read;
   }
 
-  /** To be called when a child begins a task. Earlier kills are not held against it. */
+  /** Call this when a child starts a task. Earlier kills are not attributed to it. */
   watch(): ChildDeath {
     const before = this.#memory()?.kills ?? 0;
     return (code, signal) => {

@@ -1,12 +1,13 @@
+// Limits how many messages the worker claims from the broker at once, so that large messages cannot exhaust its memory.
 import type { Delivery } from '#io/brokers/broker.ts';
 import { delayedBounds } from './delayed.ts';
 
-/** The most messages in one claim. */
+/** Maximum number of messages in one claim. */
 export const MOST_A_CLAIM = 500;
 
 /**
- * The most messages of this average length in one claim. It keeps a claim from bringing more text than `delayedBounds`
- * allows.
+ * The size of the next claim, assuming messages of the same average length as these. It keeps a claim from bringing
+ * more text than `delayedBounds` allows.
  */
 export function mostLike(deliveries: readonly Delivery[]): number {
   const length = deliveries.reduce((sum, { text }) => sum + text.length, 0) / deliveries.length;

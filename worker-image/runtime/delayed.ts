@@ -1,3 +1,5 @@
+// Holds claimed messages in the worker's memory while they wait for their eta or for a rate limit. They occupy no slot.
+// Number and size are limited; when not all fit, those that are due last are returned to the caller.
 import type { Delivery } from '#io/brokers/broker.ts';
 import { InTurns } from './in-turns.ts';
 import type { WorkerClock } from './worker-clock.ts';
@@ -8,7 +10,7 @@ export interface Due {
   readonly id: string;
   readonly delivery: Delivery;
   readonly dueMs: number;
-  /** The task for whose rate limit it waits. Then `dueMs` is an estimate, and only `takeLimited` ends the wait. */
+  /** The task whose rate limit it waits for. Then `dueMs` is an estimate, and only `takeLimited` ends the wait. */
   readonly limitedTask?: string | undefined;
 }
 
@@ -17,23 +19,20 @@ interface Entry extends Due {
 }
 
 export interface DelayedBounds {
-  /** The most messages that may wait at once. */
+  /** Maximum number of waiting messages. */
   readonly most: number;
-  /** The most characters that their texts may have together. */
+  /** Maximum number of characters in all their texts together. */
   readonly mostText: number;
 }
 
 /** Small enough for the memory of the smallest pod. */
 export const delayedBounds: DelayedBounds = { most: 10_000, mostText: 32 * 1024 * 1024 };
 
-/**
- * Claimed messages that wait for their eta or for a rate limit. They take up no capacity. If not all fit, those that are due first stay.
- */
 export class Delayed {
   readonly #bounds: DelayedBounds;
   readonly #clock: WorkerClock;
   readonly #entries = new Map<string, Entry>();
-  /** Those that wait for a rate limit, by task. Keys take turns here as they do in their queue. */
+  /** The messages that wait for a rate limit, by task. Keys are served round-robin here, as in their keyed queue. */
   readonly #limited = new Map<string, InTurns<Entry>>();
   #text = 0;
   #lastDueMs = Number.NEGATIVE_INFINITY;
@@ -49,7 +48,7 @@ export class Delayed {
   }
 
   /**
-   * Keeps a message and calls `call` when it is due. Returns the messages that no longer fit, which are those due last.
+   * Holds a message and calls `call` when it is due. Returns the messages that no longer fit, which are those due last.
    */
   hold(due: Due, call: (delivery: Delivery) => void): readonly Delivery[] {
     const { most, mostText } = this.#bounds;
@@ -85,8 +84,8 @@ export class Delayed {
   }
 
   /**
-   * Removes and returns messages that wait for the rate limit of this task, in the order of their turns. `start` and
-   * `end` are as in `slice`.
+   * Removes and returns messages that wait for the rate limit of this task, in round-robin order. `start` and `end` are
+   * as in `slice`.
    */
   takeLimited(task: string, start = 0, end = Infinity): readonly Delivery[] {
     const waiting = this.#limited.get(task);

@@ -1,3 +1,5 @@
+// Moves claimed messages whose eta is in the future into the schedule in Redis, so that they need no worker while they
+// wait, and moves them back into their queues when they are due.
 import { msOf } from '#core/base/iso-date.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
@@ -5,9 +7,9 @@ import { DueTimer } from '#io/brokers/due-timer.ts';
 import type { StoreVerdict, WorkerSchedule } from '#io/brokers/schedule.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
-/** How often to look for messages that other workers have stored. Each worker knows at once about its own. */
+/** How often to poll for due messages that other workers have stored. A worker sets a timer for its own. */
 const LOOK_EVERY_MS = 1_000;
-/** How long the worker keeps a message that the schedule could not take, before it tries again. */
+/** How long the worker holds a message that the schedule could not take, before it retries. */
 const STORE_AGAIN_MS = 2_000;
 
 /** A claimed message, decoded. */
@@ -21,17 +23,16 @@ export interface EarlyMessagesOptions {
   readonly ports: Pick<WorkerPorts, 'nowMs' | 'after' | 'lease' | 'log'>;
   readonly queues: () => readonly string[];
   readonly isRevoked: (id: string) => boolean;
-  /** Keeps a message in the worker for so long. Returns false if there is no room. */
+  /** Holds a message in the worker for `forMs`. Returns false if there is no capacity. */
   readonly keep: (early: Early, forMs: number) => boolean;
-  /** Handles a message anew. */
+  /** Handles a message again from the start. */
   readonly begin: (delivery: Delivery) => void;
 }
 
-/** Moves messages with a future eta into the broker's schedule, and back into their queues when they are due. */
 export class EarlyMessages {
   readonly #options: EarlyMessagesOptions;
   readonly #timer: DueTimer;
-  /** Messages whose `store` got no answer. The schedule may have them, so they must not run here. */
+  /** Messages whose `store` got no reply. The schedule may have them, so they must not run here. */
   readonly #inDoubt = new WeakSet<Delivery>();
   readonly #storing = new Set<Promise<unknown>>();
 
@@ -57,14 +58,14 @@ export class EarlyMessages {
     return this.#inDoubt.has(delivery);
   }
 
-  /** Resolves to false if all messages had to go back to their queues. Never rejects. */
+  /** Stores messages in the schedule. Resolves to false if all of them had to be requeued. Never rejects. */
   store(early: readonly Early[]): Promise<boolean> {
     const storing = this.#store(early).finally(() => this.#storing.delete(storing));
     this.#storing.add(storing);
     return storing;
   }
 
-  /** Stores a revoke. The operator does the same. Either is enough. */
+  /** Records a revoke in the schedule. The operator does the same, and either is enough. */
   revoke(ids: readonly string[]): void {
     const { schedule, ports } = this.#options;
     schedule.revoke(ids).then(
@@ -102,7 +103,7 @@ export class EarlyMessages {
   #follow(early: Early, answer: StoreVerdict | undefined): boolean {
     const { ports, keep, begin, isRevoked } = this.#options;
     const { delivery, message } = early;
-    // A revocation that came while the answer was on its way has found the message nowhere.
+    // A revoke that arrived while the reply was pending has found the message nowhere.
     const verdict = answer === 'Off' && isRevoked(message.id) ? 'Revoked' : answer;
     const delayMs = this.#delayOf(message);
     if (verdict === undefined) return keep(early, Math.min(delayMs, STORE_AGAIN_MS) || STORE_AGAIN_MS);

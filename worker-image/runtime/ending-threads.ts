@@ -1,19 +1,24 @@
+// Terminates task threads, and detects those that do not exit, so that the worker can restart before too many are
+// stuck.
 import type { TaskChannel } from './task-channel.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
 const ENDED_WITHIN_MS = 5_000;
-/** Node has so many threads for all asynchronous native calls of the process. If they are stuck, no task can read a file. */
+/**
+ * The size of Node's thread pool for all asynchronous native calls of the process. If all of those are stuck, no task
+ * can read a file.
+ */
 const MOST_STUCK = 4;
 
 export interface EndingOptions {
   readonly log: Pick<WorkerLog, 'warn'> | undefined;
-  /** Called when `MOST_STUCK` threads do not end. */
+  /** Called when `MOST_STUCK` threads do not exit. */
   readonly onClogged: (() => void) | undefined;
 }
 
 /**
- * Ends threads, and counts those that do not end. Node cannot interrupt a call into native code, so such a thread keeps
- * its memory, and perhaps a processor, until the call returns.
+ * Node cannot interrupt a call into native code, so such a thread keeps its memory, and perhaps a CPU, until the call
+ * returns.
  */
 export class EndingThreads {
   readonly #options: EndingOptions;
@@ -34,7 +39,10 @@ export class EndingThreads {
     worker.once('exit', () => (this.#alive -= 1));
   }
 
-  /** Resolves when the thread has ended, or when it is known that it does not. `task` ran last in it. */
+  /**
+   * Terminates a thread. Resolves when it has exited, or when it counts as stuck. `task` is the last one that ran in
+   * it.
+   */
   end(worker: TaskChannel, task: string | undefined): Promise<void> {
     const { log, onClogged } = this.#options;
     return new Promise((resolve) => {

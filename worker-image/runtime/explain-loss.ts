@@ -1,3 +1,5 @@
+// Adds the cause of death (such as an out-of-memory kill) to the outcome of a task that fails because its earlier
+// workers died.
 import { lostWorkersOf } from '#core/celery/redelivery.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { causeOfAll, causeTimes, unknownCause } from '#core/deaths/death-cause.ts';
@@ -6,8 +8,8 @@ import { pause } from './worker-clock.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
 /**
- * Adds the cause to the outcome of a task that is given up because of the workers that had it before. A container may be
- * back before the operator has heard of its end, so the latest cause is waited for.
+ * The operator records the causes. A container may restart before the operator has seen it die, so this waits a while
+ * for the latest cause.
  */
 export async function explainLoss(message: TaskMessage, outcome: Outcome, ports: WorkerPorts): Promise<Outcome> {
   const { readCause } = ports;

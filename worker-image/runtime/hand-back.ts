@@ -3,8 +3,8 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
 /**
- * Returns messages that were not begun to their queues. If that fails, they go back before the next claim, or when the
- * worker ends.
+ * Requeues messages that the worker has claimed but not started. If that fails, they are requeued before the next
+ * claim, or when the worker exits.
  */
 export async function handBack(
   deliveries: readonly Delivery[],

@@ -1,3 +1,6 @@
+// Takes each claimed message from start to acknowledgement: runs its task (or determines its outcome without a run),
+// stores the result, publishes the messages that follow, and then frees its slot. `worker.ts` decides when a message
+// gets here.
 import { endOf } from '#core/attempts/attempt-end.ts';
 import type { ResultMeta } from '#core/celery/result-meta.ts';
 import { isAwaited } from '#core/celery/running-survivor.ts';
@@ -31,11 +34,11 @@ import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
 /** A message that can be handled now, and need not wait. */
 export type Begun = Exclude<Received, { todo: 'Wait' }>;
 
-/** How a task ended, and when this worker began with its message. */
+/** How a task ended, and when this worker started handling its message. */
 interface Ended {
   readonly outcome: Outcome;
   readonly beganMs: number;
-  /** The worker of its survivor has logged the outcome. */
+  /** The worker of the primary call has already logged the outcome. */
   readonly isLogged?: boolean;
   readonly mergedInto?: string | undefined;
 }
@@ -50,10 +53,6 @@ export interface InHandOptions {
   readonly onRelease: () => void;
 }
 
-/**
- * Claimed messages that are being handled. Each message ends with an outcome. What the outcome leaves behind is stored
- * and published, and then the message is released.
- */
 export class InHand {
   readonly #options: InHandOptions;
   readonly #settler: Settler;
@@ -68,8 +67,7 @@ export class InHand {
    */
   readonly #atOnce = new Map<string, number>();
   /**
-   * True when the time to drain is over. Tasks that end from then on were cut off by this worker, so they have no
-   * outcome.
+   * True once the drain time is over. Tasks that end from then on were killed by this worker, so they have no outcome.
    */
   #isCut = false;
   #idle: (() => void) | undefined;
@@ -103,7 +101,7 @@ export class InHand {
   /** Handles a message, then releases it. */
   handle(delivery: Delivery, received: Begun): void {
     const { ports, runs } = this.#options;
-    // Merged calls take no time, and would make the tasks that the pool is scaled for look quick.
+    // Deduplicated calls take no time, and would make the tasks that the pool is scaled for look quick.
     const meter = received.todo === 'End' && received.mergedInto !== undefined ? undefined : runs.tally.work;
     meter?.began(ports.nowMs());
     void this.#hold(delivery, this.#handle(delivery, received), meter);
@@ -121,8 +119,8 @@ export class InHand {
   }
 
   /**
-   * Resolves to true when all messages are handled, or to false after `graceMs`. Tasks that still run then have no
-   * outcome any more.
+   * Resolves to true when all messages are handled, or to false after `graceMs`. The outcomes of tasks that still run
+   * then are discarded.
    */
   async empty(graceMs: number): Promise<boolean> {
     const { promise: idle, resolve } = Promise.withResolvers<boolean>();
@@ -137,7 +135,7 @@ export class InHand {
     return isClean;
   }
 
-  /** Counts a message as busy until its work is done. `meter` hears of that moment. */
+  /** Counts a message as busy until its work is done, and then notifies `meter`. */
   async #hold(delivery: Delivery, work: Promise<void>, meter?: WorkMeter): Promise<void> {
     const { ports } = this.#options;
     this.#busy += 1;
@@ -243,10 +241,11 @@ export class InHand {
     const native = settle(message, outcome, context);
     const step = stepEndOf(message, outcome, native, context);
     const leavings = namingSurvivor(step === undefined ? native : step.settled(await this.#claim(step)), mergedInto);
-    // Whoever has seen the result and calls again must not be merged into this run.
+    // This comes before the result is stored: a client that has seen the result and calls again must not be merged into
+    // this run.
     if (isAwaited(message)) await reportSurvivor({ message, outcome, ended: leavings.ended }, ports);
     await perform(delivery, message, leavings, { ports: this.#performPorts, context });
-    // Whoever hears of the end finds the result.
+    // Events come last, so that whoever receives one finds the result.
     tell(leavings.ended);
   }
 

@@ -1,6 +1,8 @@
-/** Items in lines that take turns. With one line that is the order in which they came. */
+/**
+ * A queue that groups its items by key and serves the keys round-robin. With a single key it is first in, first out.
+ */
 export class InTurns<Item> {
-  /** In the order of their turns. */
+  /** The items of each key. The key that is served next comes first. */
   readonly #lines = new Map<string | undefined, Set<Item>>();
   readonly #lineOf: (item: Item) => string | undefined;
   #size = 0;
@@ -26,14 +28,14 @@ export class InTurns<Item> {
     if (line?.size === 0) this.#lines.delete(name);
   }
 
-  /** All items, in the order in which their turns come. */
+  /** All items, in the order in which they are served. */
   list(): readonly Item[] {
     const rounds: Item[][] = [];
     for (const line of this.#lines.values()) [...line].forEach((item, at) => (rounds[at] ??= []).push(item));
     return rounds.flat();
   }
 
-  /** The first line has had its turn. */
+  /** Moves the first key to the back, after it was served. */
   turn(): void {
     const [first] = this.#lines;
     if (first === undefined) return;

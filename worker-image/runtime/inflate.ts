@@ -1,3 +1,4 @@
+// Decodes a claimed Celery task message for the worker, with decompression and a size limit.
 import { limits } from '#core/base/limits.ts';
 import { malformed } from '#core/celery/decode-error.ts';
 import { decodeTaskMessage, type Inflate } from '#core/celery/decode-task-message.ts';
@@ -9,9 +10,7 @@ const inflate: Inflate = (type, body) => decompressedText(type, Buffer.from(body
 
 /** The length of a body of `limits.messageBytes` in base64, plus some headers. */
 const mostCharacters = (limits.messageBytes / 3) * 4 + 64 * 1024;
-/**
- * Every message of a Workflow has this header, even when its task sends it again. The header stands behind the body.
- */
+/** Every message of a Workflow has this header, even when its task resends it. Headers come after the body. */
 const ofWorkflow = `"${keyHeader}":`;
 
 /**

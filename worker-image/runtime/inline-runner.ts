@@ -1,3 +1,5 @@
+// Runs tasks with the option `inline` directly in the worker's main thread. That is the fastest way, but their code
+// cannot be killed.
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { CallHost, TaskCall } from '../tasks/call.ts';
 import type { LeftError } from '../tasks/left-error.ts';
@@ -6,7 +8,7 @@ import { runCall } from '../tasks/run-call.ts';
 import type { WithinTrace } from '../tasks/trace-context.ts';
 import type { CallRunner, CallSupport } from './call-runner.ts';
 
-/** Runs calls in this thread, all at the same time. Meant for functions that mostly wait. */
+/** All calls run concurrently. Meant for functions that mostly wait. */
 export class InlineRunner implements CallRunner {
   readonly #registry: Registry;
   readonly #leave: (error: LeftError) => void;

@@ -1,3 +1,4 @@
+// Opens the runner for tasks that are not `inline`, and routes each call to a worker thread or to a child process.
 import { decodeMapCall } from '#core/celery/map-call.ts';
 import type { TaskCall } from '../tasks/call.ts';
 import { isMap } from '../tasks/run-map.ts';
@@ -7,10 +8,7 @@ import type { ThreadOptions } from './thread-slot.ts';
 
 export type IsolatedRunner = CallRunner & Pick<ThreadRunner, 'tasks' | 'mayHoldProcess'>;
 
-/**
- * Runs calls in threads or in processes: as the task says, and otherwise as `ownProcess` of the options does. Throws
- * `TasksUnusable`.
- */
+/** A task's own `ownProcess` decides where it runs, and otherwise that of the options. Throws `TasksUnusable`. */
 export async function openIsolatedRunner(options: ThreadOptions): Promise<IsolatedRunner> {
   const usual = await ThreadRunner.open(options);
   const { tasks } = usual;
@@ -30,7 +28,7 @@ export async function openIsolatedRunner(options: ThreadOptions): Promise<Isolat
   };
 }
 
-/** For Celery's map it is the task that the map calls. */
+/** For Celery's map, this is the task that the map calls. */
 function taskOf({ request, kwargsText }: TaskCall): string {
   const map = isMap(request.task) ? decodeMapCall(kwargsText) : undefined;
   return map?.ok === true ? map.value.call.task : request.task;

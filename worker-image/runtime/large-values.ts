@@ -1,3 +1,5 @@
+// The worker's handling of large values: fetches the arguments that a message passes by reference, and moves a large or
+// binary result to the value store (S3 or a volume), leaving a reference in its place. Store errors are retried.
 import { createHash } from 'node:crypto';
 import { elements, entries } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -26,11 +28,11 @@ import type { ValueAnswer, ValueQuestion } from '../tasks/value-question.ts';
 import { pause, type WorkerClock } from './worker-clock.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
-/** Pauses before each further try. A value that is still not stored after five minutes fails its task. */
+/** The delay before each retry. A value that is still not stored after five minutes fails its task. */
 const storeAgainMs = [250, 1_000, 4_000, 15_000, 40_000, 60_000, 60_000, 60_000, 60_000];
-/** A value that cannot be fetched in half a minute fails the task that needs it, which has not begun. */
+/** A value that cannot be fetched in half a minute fails the task that needs it, before that has started. */
 const fetchAgainMs = [250, 1_000, 4_000, 10_000, 15_000];
-/** A refusal may be the first answer of a server that just starts, so it is asked again, but not for long. */
+/** A refusal may come from a server that is just starting, so it is retried, but not for long. */
 const mostRefusals = 3;
 
 export interface LargeValuesPorts extends Pick<WorkerClock, 'after'> {
@@ -43,7 +45,6 @@ export interface LargeValuesPorts extends Pick<WorkerClock, 'after'> {
 type Failed = Outcome & { readonly kind: 'Failed' };
 type Succeeded = Outcome & { readonly kind: 'Succeeded' };
 
-/** Reads for a task what its references name, and stores its result if that is large or binary. */
 export class LargeValues {
   readonly #ports: LargeValuesPorts;
 
@@ -51,13 +52,13 @@ export class LargeValues {
     this.#ports = ports;
   }
 
-  /** The failure of a task whose result could not be stored, so that it need not run first. */
+  /** Returns the failure for a task whose result cannot be stored, so that the task need not run first. */
   refusalOf({ headers }: TaskMessage): Failed | undefined {
     const isRefused = this.#ports.values === undefined && headers.has(binaryHeader);
     return isRefused ? failed('ValueNotStored', new Error(binaryNeedsStore)) : undefined;
   }
 
-  /** Never rejects. */
+  /** Serves a call's request for a stored value or for retained results. Never rejects. */
   async answer(message: TaskMessage, question: ValueQuestion): Promise<ValueAnswer> {
     try {
       if (question.kind === 'Kept') return { kind: 'Kept', texts: await this.#kept(runOf(message), question.fields) };
@@ -68,8 +69,9 @@ export class LargeValues {
   }
 
   /**
-   * The outcome with a reference as result, if the message says that such a result goes to the store. `ranMs`: how long
-   * the task has run. The tries end within its time limit, so that its failure names the store and not the limit.
+   * Stores the result and returns the outcome with a reference instead, if the message says that such a result goes to
+   * the store. `ranMs`: how long the task has run. The retries end within its time limit, so that its failure names the
+   * store and not the limit.
    */
   async store(message: TaskMessage, outcome: Succeeded, ranMs = 0): Promise<Succeeded | Failed> {
     const { values } = this.#ports;
@@ -91,7 +93,10 @@ export class LargeValues {
     return { kind: 'Succeeded', resultText: referenceText(reference), isReference: true, ...whole };
   }
 
-  /** As `store`, for the result of a survivor. Only a step with `binary` gets that in binary, and others get lists. */
+  /**
+   * Like `store`, for a duplicate that gets the result of its primary call. Only a step with `binary` gets that in
+   * binary, and others get lists.
+   */
   async adopt(message: TaskMessage, outcome: Succeeded): Promise<Succeeded | Failed> {
     const content = outcome.binary?.content;
     if (content === undefined) return this.store(message, outcome);
@@ -105,7 +110,7 @@ export class LargeValues {
     }
   }
 
-  /** Undefined for a result that travels through Redis. Only the list of a batch or chunk tells its length. */
+  /** Undefined for a result that travels through Redis. Only the list of a batch or chunk reports its length. */
   async #toStore(message: TaskMessage, { resultText, binary }: Succeeded): Promise<BinaryResult | undefined> {
     if (binary !== undefined) return isOfBatch(message) ? binary : { ...binary, items: undefined };
     const join = joinOf(message.headers.get(joinHeader));
@@ -115,7 +120,7 @@ export class LargeValues {
     return { content: Buffer.from(resultText, 'utf8'), items: wantsList ? itemCount(resultText) : undefined };
   }
 
-  /** By itself, or as a part of its list. */
+  /** Whether a result is too large by itself, or as a part of its join's list. */
   async #isLarge(message: TaskMessage, text: JsonText, join: Join | undefined): Promise<boolean> {
     const above = message.headers.get(valuesAboveHeader);
     if (above !== undefined && isLongerThan(text, Number(above))) return true;
@@ -140,7 +145,7 @@ export class LargeValues {
     }
   }
 
-  /** A reference leads only to objects of its own run or of the cache, in the store of this worker's connection. */
+  /** A reference may only point to objects of its own run or of the cache, in the store of this worker's connection. */
   async #fetch(own: string, { url, bytes }: ValueReference): Promise<Buffer> {
     const { values } = this.#ports;
     const what = `an argument of ${bytes} bytes is in ${url}`;
@@ -182,7 +187,7 @@ function pausesWithinLimit({ timelimit: [hard] }: TaskMessage, ranMs: number): r
   return storeAgainMs.filter((pauseMs) => (leftMs -= pauseMs) > 0);
 }
 
-/** Tasks that this message calls by itself get the result in their messages. No message of a Workflow does that. */
+/** Tasks that this message's own canvas calls get the result in their messages. No message of a Workflow has any. */
 function hasFollowers({ embed }: TaskMessage): boolean {
   return embed.chain.length > 0 || embed.callbacks.length > 0 || embed.chord !== undefined;
 }

@@ -1,7 +1,7 @@
+// Defers reporting a task as started until it has run for a second.
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
-/** The start of a task is reported when the task has run for this long. */
 const lateMs = 1_000;
 
 interface Start {
@@ -10,9 +10,8 @@ interface Start {
 }
 
 /**
- * Reports the start of tasks that run longer than a second. Most tasks are shorter. For them, reporting would cost a
- * second write to the result store, and the result would replace the state before anybody could see it. All tasks share
- * one timer.
+ * Most tasks are shorter than the delay. For them a report would cost a second write to the result store, and the
+ * result would replace the state before anybody could see it. All tasks share one timer.
  */
 export class LateStarts {
   readonly #clock: WorkerClock;

@@ -1,3 +1,5 @@
+// Writes the worker's log entries for tasks that did not succeed, and for errors that nobody caught. Error messages are
+// omitted, because they may contain user data.
 import { workersText } from '#core/celery/poison.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
@@ -18,9 +20,8 @@ interface Telling {
 }
 
 /**
- * Logs a run that did not end well: the task, its step, the type of the error and where it was thrown. The error's
- * message is never logged, because it may contain a user's data. It is in the result store and, shortened, in the
- * Workflow's status.
+ * Logs the task, its step, the type of the error and where it was thrown. The error's message is in the result store
+ * and, shortened, in the Workflow's status.
  */
 export function tellFailure(log: WorkerLog, { id, task, retries, headers }: TaskMessage, outcome: Outcome): void {
   const telling = tellingOf(outcome);
@@ -33,7 +34,7 @@ export function tellFailure(log: WorkerLog, { id, task, retries, headers }: Task
   );
 }
 
-/** Logs an uncaught error that makes no run fail, with the task or module that it comes from. */
+/** Logs an uncaught error that fails no task, with the task or module that it comes from. */
 export function tellLeft(log: WorkerLog, { request, ...raised }: LeftError): void {
   const cause = 'a promise that nobody awaits was rejected, an error event had no listener, or a callback threw';
   if (request === undefined) {

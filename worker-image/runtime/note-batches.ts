@@ -1,3 +1,6 @@
+// Packs a worker's attempt events (a task has started or ended) into numbered batches, with a limited number of
+// tracebacks. Periodically a batch also has a roll call: the list of all running attempts, which corrects for lost
+// events.
 import { noteLimits, noteTimes, type AttemptNote } from '#core/attempts/attempt-note.ts';
 import type { NoteBatch, NoteWriter } from '#core/attempts/note-batch.ts';
 import { cutText } from '#core/base/cut-text.ts';
@@ -10,7 +13,7 @@ export interface NotedAttempt {
 
 type RunningAttempts = Pick<ReadonlyMap<unknown, NotedAttempt>, 'size' | 'values'>;
 
-/** Makes the batches of the record. `python/arpeggio_launcher/attempts/batches.py` does the same for Celery. */
+/** `python/arpeggio_launcher/attempts/batches.py` does the same for Celery workers. */
 export class NoteBatches {
   readonly #writer: NoteWriter;
   #serial = 0;
@@ -18,7 +21,7 @@ export class NoteBatches {
   #lostSinceMs: number | undefined;
   /** The tracebacks since the last roll call: the task and the type of error of each. */
   #tracebacks: string[] = [];
-  /** True while the record may show an attempt as running whose end will not be noted. */
+  /** True while the operator may show an attempt as running whose end will never be reported. */
   owesRollCall = false;
 
   constructor(writer: NoteWriter) {
@@ -39,7 +42,7 @@ export class NoteBatches {
     return batches;
   }
 
-  /** The next batch says that notes are missing since this time. */
+  /** Makes the next batch say that events were lost since this time. */
   noteLoss(sinceMs: number): void {
     this.#lostSinceMs = Math.min(this.#lostSinceMs ?? Infinity, Math.floor(sinceMs));
     this.owesRollCall = true;

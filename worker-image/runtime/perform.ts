@@ -1,3 +1,5 @@
+// Carries out the effects of a finished task, as `core/execution/settle.ts` decided them: stores results, publishes the
+// following messages, reports to Celery's chords, and acknowledges the message.
 import { encodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
@@ -16,7 +18,7 @@ export interface PerformPorts extends Pick<WorkerPorts, 'results' | 'chords' | '
   readonly onChordFailure?: (member: TaskMessage, failure: ResultMeta) => Promise<void>;
 }
 
-/** Performs what `settle` decided. The message is acknowledged last, so that another worker gets it after a crash. */
+/** The message is acknowledged last, so that another worker gets it after a crash. */
 export function perform(
   delivery: Delivery,
   message: TaskMessage,
@@ -53,7 +55,10 @@ function wholeSettlementOf(delivery: Delivery, leavings: Leavings): Settlement {
   return leavings.store.length === 0 ? { ...settlement, ...unproven(leavings) } : settlement;
 }
 
-/** Somebody may send a dead letter again. That of a failed task then comes as a new call, which no note holds back. */
+/**
+ * Somebody may resend a dead letter. That of a failed task then arrives as a new call, which no record of its end
+ * blocks.
+ */
 function unproven({ deadLetter }: Leavings): Pick<Settlement, 'endsUnproven'> {
   return deadLetter !== undefined && deadLetter.reason !== failedReason ? {} : { endsUnproven: true };
 }
@@ -73,7 +78,7 @@ async function performPart(
   await tryUntilStored(ports, finish);
 }
 
-/** The size of a chord is known before its first member can report. */
+/** Stores the size of each new chord, which must be known before its first member can report. */
 async function expectMembers({ chords }: Leavings, ports: PerformPorts): Promise<void> {
   for (const [groupId, header] of chords) {
     await tryUntilStored(ports, () => ports.chords.expect(groupId, header.reports, header.nesting));

@@ -1,9 +1,12 @@
 import type { Readable } from 'node:stream';
 
-/** In characters. More is passed on though its line has not ended. */
+/** In characters. A longer line is forwarded although it has not ended. */
 const LONGEST_LINE = 16_384;
 
-/** Passes on what a process writes to a stream, in whole lines, so that no line of another lands within one. */
+/**
+ * Line-buffers the stdout or stderr of a task process, so that the output of different processes does not interleave
+ * within a line.
+ */
 export class ProcessOutput {
   readonly #hear: (text: string) => void;
   #rest = '';
@@ -19,7 +22,7 @@ export class ProcessOutput {
     });
   }
 
-  /** Ends the line that has begun. */
+  /** Forwards the incomplete last line, with a newline. */
   flush(): void {
     if (this.#rest !== '') this.#hear(`${this.#rest}\n`);
     this.#rest = '';

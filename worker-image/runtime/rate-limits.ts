@@ -1,3 +1,5 @@
+// Enforces the `rateLimit` of tasks within one worker, as Celery does. Messages over the limit wait in the worker
+// without occupying a slot, and are requeued for other workers if they cannot start here soon.
 import { decodeMapCall, mappedTask } from '#core/celery/map-call.ts';
 import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
@@ -8,39 +10,38 @@ import type { TaskInfos } from './call-runner.ts';
 import type { Delayed } from './delayed.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
-/** How often messages that cannot begin here soon go back to their queues, where other workers find them. */
+/** How often messages that cannot start here soon are requeued, so that other workers can take them. */
 const SHARE_EVERY_MS = 10_000;
-/** The most messages that go back at once. */
+/** Maximum number of a task's messages that are requeued at once. */
 const MOST_SHARED = 1_000;
 
 export interface RateLimitsOptions {
   readonly tasks: TaskInfos;
-  /** Holds the messages that wait for their turn. */
+  /** Holds the messages that wait for a rate limit. */
   readonly delayed: Delayed;
   readonly clock: WorkerClock;
-  /** Whether any capacity is free. */
+  /** Whether a slot is free. */
   readonly hasRoom: () => boolean;
-  /** Begins a message whose turn has come. */
+  /** Starts a message that the limit now allows. */
   readonly begin: (delivery: Delivery) => void;
   readonly handBack: (deliveries: readonly Delivery[]) => void;
-  /** No other worker takes from these queues. */
+  /** No other worker consumes these queues. */
   readonly isAlone: boolean;
 }
 
 interface Limit {
   readonly text: string;
-  /** Between the beginning of one task and the next. */
+  /** The minimum time between two starts. */
   readonly everyMs: number;
   /** When the next task may begin. */
   nextMs: number;
-  /** Set while messages wait. */
+  /** Cancels the timer. Set while messages wait. */
   stop?: (() => void) | undefined;
 }
 
 /**
- * The rate limits of tasks, as in Celery: each worker counts by itself, and forgets everything when it ends. After a
- * pause only one task may begin at once. Messages that wait take up no capacity, and begin in the order in which they
- * came.
+ * Each worker counts by itself, and its state is lost when it exits. There is no burst: after a pause only one task may
+ * start immediately. Waiting messages start in the order in which they came.
  */
 export class RateLimits {
   readonly #options: RateLimitsOptions;
@@ -52,7 +53,7 @@ export class RateLimits {
     for (const { name, rateLimit } of options.tasks.values()) if (rateLimit !== undefined) this.change(name, rateLimit);
   }
 
-  /** The worker's tasks, with the limits that hold now. */
+  /** The worker's tasks, with their current limits. */
   get tasks(): TaskInfos {
     const withLimit = (info: TaskInfo): TaskInfo => ({ ...info, rateLimit: this.#limits.get(info.name)?.text });
     return new Map([...this.#options.tasks].map(([name, info]) => [name, withLimit(info)]));
@@ -114,7 +115,7 @@ export class RateLimits {
     });
   }
 
-  /** Without room all of them go back, in their order: other workers may have some. */
+  /** If no slot is free, all waiting messages are requeued in order: other workers may have capacity. */
   #takeTurn(task: string, limit: Limit): void {
     const { clock, delayed, begin, hasRoom, handBack } = this.#options;
     if (limit.nextMs <= clock.nowMs()) {

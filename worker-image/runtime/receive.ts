@@ -1,3 +1,6 @@
+// Decides what the worker does with a claimed message: run it, wait for its eta or rate limit, end it without running
+// (revoked, expired, a duplicate, or one that killed workers), pass it on to workers that know the task, or dead-letter
+// it.
 import { msOf } from '#core/base/iso-date.ts';
 import { carrierTask } from '#core/celery/carrier.ts';
 import type { DecodeError } from '#core/celery/decode-error.ts';
@@ -17,8 +20,8 @@ import type { RateLimits } from './rate-limits.ts';
 import { withTaskDefaults } from './task-defaults.ts';
 
 /**
- * How long a message waits for workers that know its task. Kubernetes gives up the rollout of a Deployment after the
- * same time.
+ * How long a message waits for workers that know its task. It equals the default progress deadline of a Deployment's
+ * rollout.
  */
 const MOST_UNKNOWN_MS = 10 * 60_000;
 
@@ -27,9 +30,11 @@ export type Received =
   | { readonly todo: 'Run'; readonly message: TaskMessage }
   | { readonly todo: 'Wait'; readonly message: TaskMessage; readonly delayMs: number; readonly limitedTask?: string }
   | { readonly todo: 'Carry'; readonly message: TaskMessage }
-  /** The message has an outcome without a run of its task. With `mergedInto` it is that of this survivor. */
+  /**
+   * The message has an outcome without its task being run. With `mergedInto` it is the outcome of that primary call.
+   */
   | { readonly todo: 'End'; readonly message: TaskMessage; readonly outcome: Outcome; readonly mergedInto?: string }
-  /** The message goes back to its queue, for workers that know its task. */
+  /** The message is requeued, for workers that know its task. */
   | { readonly todo: 'PassOn'; readonly message: TaskMessage }
   | { readonly todo: 'Bury'; readonly error: DecodeError };
 
@@ -42,17 +47,17 @@ export interface Surroundings {
    * Default: `Nowhere`.
    */
   readonly placeOf?: ((task: string) => TaskPlace | undefined) | undefined;
-  /** Whether the message has to wait for a rate limit. Default: it has not. */
+  /** Whether the message has to wait for a rate limit. Default: it never does. */
   readonly limitOf?: RateLimits['waitOf'];
 }
 
-/** Decides what to do with a message. The first condition that is true decides. */
+/** The first condition that is true decides. */
 export function receive(delivery: Pick<Delivery, 'text' | 'isWithdrawn'>, around: Surroundings): Received {
   const decoded = decodeMessage(delivery.text);
   if (!decoded.ok) return { todo: 'Bury', error: decoded.error };
   const message = withTaskDefaults(decoded.value, around.tasks.get(decoded.value.task));
   const merged = mergedEndOf(message);
-  // A merged call has run no code, so it was neither cut off nor has it killed a worker.
+  // A duplicate has run no code, so it can neither have been interrupted nor have killed a worker.
   const lost = merged === undefined ? lostBefore(message) : undefined;
   if (lost !== undefined) return { todo: 'End', message, outcome: lost };
   if (delivery.isWithdrawn === true || around.isRevoked(message.id)) {

@@ -1,3 +1,5 @@
+// Deduplication (`unique`): reports the outcome of a primary call to the broker, so that the duplicates that wait for
+// it get the same outcome.
 import { errorText } from '#core/base/error-text.ts';
 import { uniqueHeader } from '#core/celery/merged-call.ts';
 import { decodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
@@ -9,13 +11,13 @@ import type { EndOutcome } from '#core/execution/outcome.ts';
 import { pause } from './worker-clock.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
-/** The result of a survivor waits so long for its report at most. */
+/** The longest time for which the report may delay the primary's own result. */
 const MOST_MS = 10_000;
 const AGAIN_MS = [100, 500, 1_500];
 
 type ReportPorts = Pick<WorkerPorts, 'consumer' | 'results' | 'log' | 'after'>;
 
-/** A task for which a unique call waits. `ended` comes from `settle`. */
+/** A finished task for which a deduplicated call waits. `ended` comes from `settle`. */
 export interface Survivor {
   readonly message: TaskMessage;
   readonly outcome: EndOutcome;
@@ -23,8 +25,8 @@ export interface Survivor {
 }
 
 /**
- * Reports the end of each unique call that ends with this task. Never rejects. Without the report a merged call runs in
- * the survivor's place, so no caller waits in vain.
+ * Reports the end of each deduplicated call that ends with this task. Never rejects. Without the report a duplicate
+ * runs in place of the primary, so no caller waits in vain.
  */
 export async function reportSurvivor(survivor: Survivor, ports: ReportPorts): Promise<void> {
   const status = survivor.ended?.status;
@@ -35,7 +37,7 @@ export async function reportSurvivor(survivor: Survivor, ports: ReportPorts): Pr
   }
 }
 
-/** Reports the end of the unique calls whose replacement contains the chord of this member. Never rejects. */
+/** Reports the end of the deduplicated calls whose replacement contains the chord of this member. Never rejects. */
 export async function reportFailedChord(member: TaskMessage, failure: ResultMeta, ports: ReportPorts): Promise<void> {
   const calls = awaitingCallsOf(member);
   for (const call of calls.slice(0, calls.findLastIndex(({ role }) => role === 'Member') + 1))

@@ -1,10 +1,11 @@
+// The worker's in-memory set of revoked task ids, limited in size and age as in Celery.
+
 /** Celery's workers remember the same number of revoked ids, for the same time. */
 const MOST = 50_000;
 const FOR_MS = 3 * 3_600_000;
 
-/** Ids of revoked tasks, as far as this worker has received them. The oldest are forgotten. */
 export class Revocations {
-  /** Maps each id to the time at which it is forgotten. The entries are in the order of these times. */
+  /** Maps each id to its expiry. The entries are in the order of these times. */
   readonly #until = new Map<string, number>();
 
   add(ids: Iterable<string>, nowMs: number): void {

@@ -1,3 +1,5 @@
+// The control state of one running task: its abort signal, its soft and hard time limits, and its revocation. It also
+// builds the call, with the request that the task's code sees.
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { uniqueHeader } from '#core/celery/merged-call.ts';
 import { replacedCallsHeader } from '#core/celery/running-survivor.ts';
@@ -8,7 +10,7 @@ import type { CallLogging, TaskCall } from '../tasks/call.ts';
 import { stopError, type StopReason } from '../tasks/stop-error.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
-/** How long a task whose result is no longer wanted may take to stop by itself. */
+/** How long a task whose result is no longer needed may take to stop by itself. */
 const UNWANTED_GRACE_MS = 5_000;
 
 /** One running task, and everything that can stop it. */
@@ -54,7 +56,7 @@ export class Running {
     this.#stopped?.(reason);
   }
 
-  /** Asks the task to stop, and ends it if it does not. Its outcome is `Revoked`, however it ends. */
+  /** Asks the task to stop, and kills it if it does not. Its outcome is `Revoked`, however it ends. */
   revoke(): void {
     if (this.#isRevoked) return;
     this.#isRevoked = true;
@@ -62,7 +64,7 @@ export class Running {
     this.endSoon();
   }
 
-  /** Ends the task unless it stops by itself within `UNWANTED_GRACE_MS`. */
+  /** Kills the task unless it stops by itself within `UNWANTED_GRACE_MS`. */
   endSoon(): void {
     this.#timers.push(this.#after(UNWANTED_GRACE_MS, () => this.#cut()));
   }
@@ -77,14 +79,14 @@ export class Running {
     if (this.#isCut) call();
   }
 
-  /** Starts the task's time limits. The task is asked to stop at the soft limit, and ended at the hard limit. */
+  /** Starts the task's time limits. The task is asked to stop at the soft limit, and killed at the hard limit. */
   begin(): void {
     const [hard, soft] = this.message.timelimit;
     if (soft !== null && soft > 0) this.#afterSeconds(soft, () => this.stop('SoftTimeLimitExceeded'));
     if (hard !== null && hard > 0) this.#afterSeconds(hard, () => this.#beOverdue());
   }
 
-  /** Corrects the outcome of a task that the worker ended: it was revoked or ran out of time, and was not lost. */
+  /** Corrects the outcome of a task that the worker killed: it was revoked or ran out of time, and was not lost. */
   judge(outcome: Outcome): Outcome {
     if (this.#isRevoked) return { kind: 'Revoked', reason: 'terminated' };
     const [hard] = this.message.timelimit;
@@ -138,7 +140,7 @@ export function callOf(message: TaskMessage, hostname: string, logging?: CallLog
 
 function valuesOf(headers: TaskMessage['headers']): Readonly<Record<string, unknown>> {
   const values: [string, unknown][] = [];
-  // A task may pass its headers on to those that it sends.
+  // The headers of deduplication are hidden, because a task may pass its headers on to the tasks that it sends.
   for (const [name, text] of headers)
     if (name !== uniqueHeader && name !== replacedCallsHeader) values.push([name, parsePythonJson(text)]);
   return Object.fromEntries(values);

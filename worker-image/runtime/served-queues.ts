@@ -1,6 +1,9 @@
 import type { WorkerPorts } from './worker-ports.ts';
 
-/** The queues from which a worker takes at present. Remote control can change them until the worker ends. */
+/**
+ * The queues that a worker currently consumes. Celery's `add_consumer` and `cancel_consumer` commands change them until
+ * the worker exits.
+ */
 export class ServedQueues {
   readonly #ports: Pick<WorkerPorts, 'consumer' | 'log'>;
   #names: readonly string[];
@@ -18,7 +21,7 @@ export class ServedQueues {
     if (!this.#names.includes(queue)) this.#change([...this.#names, queue]);
   }
 
-  /** What the worker has already runs to its end. */
+  /** Stops consuming a queue. Tasks that the worker has already claimed run to completion. */
   cancel(queue: string): void {
     if (this.#names.includes(queue)) this.#change(this.#names.filter((each) => each !== queue));
   }

@@ -1,3 +1,5 @@
+// Sends the settlements of finished tasks to the broker in batches. A settlement is a task's results, the messages that
+// follow it, and its acknowledgement. Failures are retried forever, so that no finished task is lost.
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { BrokerUnavailable, type Consumer, type Settlement } from '#io/brokers/broker.ts';
 import { isRedisFull } from '#io/redis/full-redis.ts';
@@ -11,9 +13,9 @@ interface Waiting {
 }
 
 /**
- * Sends what tasks leave behind to the broker, in batches. While one request is on its way, further settlements are
- * gathered for the next one. On RabbitMQ their messages go ahead, so that the next step of a chain does not wait for the
- * confirmation of the step before. Results and acknowledgements keep their order.
+ * While one request is in progress, further settlements are collected for the next. On RabbitMQ their messages are
+ * published early, so that the next step of a chain does not wait for the confirmation of the step before. Results and
+ * acknowledgements keep their order.
  */
 export class Settler {
   readonly #ports: SettlerPorts;
@@ -21,13 +23,16 @@ export class Settler {
   #state: 'Idle' | 'Gathering' | 'Sending' = 'Idle';
   readonly #isAlone: () => boolean;
 
-  /** `isAlone`: whether no other task could add to a batch now. It then goes before all else in this turn. */
+  /**
+   * `isAlone`: whether no other task could add to a batch now. The batch is then sent at the next tick, without waiting
+   * for the event loop.
+   */
   constructor(ports: SettlerPorts, isAlone = () => false) {
     this.#isAlone = isAlone;
     this.#ports = ports;
   }
 
-  /** Resolves when the broker has the settlement. Waits while the broker is away, so that no finished task is lost. */
+  /** Resolves when the broker has the settlement. Waits while the broker is unreachable. */
   settle(settlement: Settlement): Promise<void> {
     return new Promise((resolve) => {
       this.#waiting.push({ settlement, done: resolve });
@@ -50,8 +55,8 @@ export class Settler {
   }
 
   /**
-   * Settles a batch. If the broker refuses it for good, or one of its queues takes no messages now, each settlement is
-   * sent alone, so that this one does not hold up the others.
+   * Settles a batch. If the broker rejects it permanently, or one of its queues accepts no messages now, each
+   * settlement is sent separately, so that one does not block the others.
    */
   async #settleAll(batch: readonly Waiting[]): Promise<void> {
     const settlements = batch.map(({ settlement }) => settlement);
@@ -62,7 +67,7 @@ export class Settler {
     else for (const each of batch) await this.#settleAll([each]);
   }
 
-  /** Waits until the queue takes the messages. Only the task that has sent them waits with it. */
+  /** Retries until the queue accepts the messages. Only the task that has sent them waits for that. */
   async #settleAlone(only: Waiting): Promise<void> {
     const wasTaken = await tryUntilStored(this.#ports, () => this.#tried([only.settlement]));
     if (wasTaken) only.done();
@@ -70,8 +75,8 @@ export class Settler {
   }
 
   /**
-   * Settles what it can of a refused settlement. Publications that the broker refuses become dead letters. This may
-   * take long, and does not hold up other settlements.
+   * Settles what it can of a rejected settlement. Publications that the broker rejects become dead letters. This may
+   * take long, and does not block other settlements.
    */
   async #settleRefused({ settlement, done }: Waiting): Promise<void> {
     const { log, consumer } = this.#ports;
@@ -90,7 +95,7 @@ export class Settler {
     done();
   }
 
-  /** Resolves to false if the broker refuses the settlements for good, or if the error `isReason` as well. */
+  /** Resolves to false if the broker rejects the settlements permanently, or with an error that `isReason` matches. */
   async #tried(
     settlements: readonly Settlement[],
     isReason: (error: BrokerUnavailable) => boolean = () => false,
@@ -105,7 +110,7 @@ export class Settler {
   }
 }
 
-/** A full Redis may refuse a large result, and still take the small ones of the same batch. */
+/** A full Redis may reject a large result, and still accept the small ones of the same batch. */
 function mayConcernOne(error: BrokerUnavailable): boolean {
   return error.isOfOneQueue || isRedisFull(error);
 }

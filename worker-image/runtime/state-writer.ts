@@ -1,11 +1,14 @@
+// Writes the intermediate states of one running task (`STARTED`, or a custom state with progress) to the result store,
+// in order, and skips those that are already superseded.
+
 interface Wanted {
   readonly text: string;
   readonly done: () => void;
 }
 
 /**
- * Stores the states of a task, one at a time and in order. While one state is being stored, a newer state replaces one
- * that still waits. Nothing is stored after `close`: the last state of a task is its result.
+ * One state is stored at a time. Meanwhile, a newer state replaces one that still waits. Nothing is stored after
+ * `close`: the last state of a task is its result.
  */
 export class StateWriter {
   readonly #store: (text: string) => Promise<void>;

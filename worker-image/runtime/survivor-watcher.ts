@@ -1,7 +1,7 @@
 /*
- * Polls the unique calls of this worker once a second. A poll copies the survivor's state to the merged calls, renews
- * the lease of a replacement, and terminates the tasks of a call that was revoked for all callers. A task that ends
- * within a second is never polled.
+ * Deduplication (`unique`): polls the broker once a second for each primary call that runs in this worker. A poll
+ * copies the primary's state to its duplicates, renews the lease of a replacement, and terminates the tasks of a call
+ * that was revoked for all callers. A task that ends within a second is never polled.
  */
 import { errorText } from '#core/base/error-text.ts';
 import {
@@ -16,7 +16,7 @@ import type { RunningSurvivors } from '#io/brokers/key-lines/key-lines.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
 const TICK_MS = 200;
-/** The calls that one tick does not reach are first in the next. */
+/** Maximum number of calls polled in one tick. The others come first in the next. */
 const BATCH_SIZE = 50;
 
 export interface WatcherPorts extends Pick<WorkerPorts, 'results' | 'log' | 'nowMs' | 'after'> {
@@ -113,12 +113,12 @@ export class SurvivorWatcher {
     const isActive = watch.wasActive || running.size > 0;
     watch.wasActive = false;
     const { status, merged = [], replacedAt } = await survivors.pollSurvivor(call, isActive);
-    // A survivor that runs elsewhere is watched there.
+    // A primary that runs in another worker is watched there.
     if ((status === 'Ended' || status === 'Running') && !isActive && running.size === 0)
       this.#watches.delete(keyOf(call));
     if (status === 'Revoked') {
       terminate(new Set([...running].map(({ id }) => id)));
-      // The task that has the survivor's id may never be sent.
+      // The task that has the primary's id may never be sent.
       if (replacedAt !== undefined)
         await results.store([{ id: call.id, text: revokedText(call.id, nowMs()), keepsEndsFrom: 0 }]);
     }
@@ -130,7 +130,7 @@ export class SurvivorWatcher {
     const [text, ...texts] = await results.read([id, ...ids]);
     const merged = ids.map((each, at) => ({ id: each, text: texts[at], isRevoked: isRevoked(each) }));
     const copies = stateCopiesOf({ id, text }, merged, nowMs());
-    // The store refuses a copy where a call has ended since it was read.
+    // The store rejects the copy for a duplicate that has ended since it was read.
     if (copies.length > 0) await results.store(copies.map((copy) => ({ ...copy, keepsEndsFrom: 0 })));
   }
 

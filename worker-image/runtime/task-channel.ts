@@ -1,3 +1,5 @@
+// The worker's common interface to a thread or a child process that runs tasks, and the function that starts such a
+// thread.
 import { Worker } from 'node:worker_threads';
 import { PrintBacklog } from '../logs/print-backlog.ts';
 import type { LineGate } from '../tasks/line-gate.ts';
@@ -6,7 +8,7 @@ import type { FromTaskThread, TaskSettings, TaskThreadData, ToTaskThread } from 
 
 export interface ChannelEvents {
   message: [message: FromTaskThread];
-  /** Why it ends. `exit` follows. */
+  /** Why the thread or process is ending. `exit` follows. */
   error: [error: unknown];
   /** The last event. */
   exit: [code: number];
@@ -18,13 +20,13 @@ interface Listening {
   (name: 'exit', listener: (...args: ChannelEvents['exit']) => void): TaskChannel;
 }
 
-/** The worker's end of a thread or a process that runs tasks. It is the part of Node's `Worker` that both have. */
+/** The subset of Node's `Worker` that both threads and processes provide. */
 export interface TaskChannel {
   readonly on: Listening;
   readonly off: Listening;
   readonly once: Listening;
   postMessage(message: ToTaskThread): void;
-  /** Resolves when it has ended. */
+  /** Resolves when it has exited. */
   terminate(): Promise<unknown>;
 }
 

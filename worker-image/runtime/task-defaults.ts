@@ -2,8 +2,8 @@ import type { TaskMessage, TimeLimit } from '#core/celery/task-message.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 
 /**
- * The message with the options of its task where the sender said nothing, as in Celery's worker: time limits, each by
- * itself, and whether the result is ignored.
+ * Fills in a message's options from those of its task where the sender set none, as Celery's worker does: each of the
+ * two time limits, and whether the result is ignored.
  */
 export function withTaskDefaults(message: TaskMessage, info: TaskInfo | undefined): TaskMessage {
   if (info === undefined) return message;
@@ -14,7 +14,7 @@ export function withTaskDefaults(message: TaskMessage, info: TaskInfo | undefine
   return { ...message, timelimit, ignoreResult: message.ignoreResult ?? ignoreResult ?? null };
 }
 
-/** A limit of 0 is none, as in Celery. */
+/** A limit of 0 counts as unset, as in Celery. */
 function secondsOf(sent: number | null, own: number | undefined): number | null {
   return sent === null || sent === 0 ? (own ?? null) : sent;
 }

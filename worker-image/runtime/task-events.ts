@@ -1,3 +1,5 @@
+// Publishes Celery's task events (`task-received`, `task-started`, `task-succeeded` and so on) for monitors such as
+// Flower, in batches in the background.
 import { newEvent, type CeleryEvent, type EventSource } from '#core/celery/event.ts';
 import type { ResultMeta } from '#core/celery/result-meta.ts';
 import { shownArguments } from '#core/celery/shown-arguments.ts';
@@ -8,19 +10,18 @@ import { BrokerUnavailable, type Delivery } from '#io/brokers/broker.ts';
 import type { Received } from './receive.ts';
 import type { PublishEvents, WorkerLog } from './worker-ports.ts';
 
-/** The most events in one message, and the most that wait while one is on its way. */
+/** Maximum number of events in one message, and of those that wait while a message is being sent. */
 const MOST_AT_ONCE = 200;
 const MOST_WAITING = 20_000;
 
 export interface TaskEventsOptions extends EventSource {
-  /** Left out where nobody can listen. */
+  /** Absent where nobody can subscribe. */
   readonly publish?: PublishEvents | undefined;
   readonly log: WorkerLog;
 }
 
 /**
- * Celery's events about the tasks of this worker, if they are enabled. Nothing waits for them: they are published in
- * the background, and those that do not fit are dropped.
+ * Events are sent only while they are enabled. Nothing waits for them, and those that do not fit the queue are dropped.
  */
 export class TaskEvents {
   readonly #options: TaskEventsOptions;
@@ -33,7 +34,7 @@ export class TaskEvents {
     this.#options = options;
   }
 
-  /** Turns the events on or off. Returns false if nothing changes. */
+  /** Enables or disables the events. Returns false if nothing changes. */
   turn(isOn: boolean): boolean {
     const hasChanged = this.#isOn !== isOn;
     this.#isOn = isOn;
@@ -41,8 +42,8 @@ export class TaskEvents {
   }
 
   /**
-   * Turns the events on if somebody listens. Flower asks for them every five seconds, and a new worker's first tasks
-   * would otherwise be missing there.
+   * Enables the events if there is a subscriber. Flower requests them only every five seconds, so it would otherwise
+   * miss a new worker's first tasks.
    */
   async begin(): Promise<void> {
     const { publish } = this.#options;
@@ -51,10 +52,10 @@ export class TaskEvents {
     if (listeners > 0) this.#isOn = true;
   }
 
-  /** The worker keeps a message that it has claimed. Only the first call for a message counts. */
+  /** Reports that the worker has accepted a claimed message. Only the first call for a message counts. */
   received(delivery: Delivery, received: Received): void {
     if (!this.#isOn || !('message' in received) || this.#received.has(delivery)) return;
-    // As in Celery, errbacks that a worker calls itself leave no trace.
+    // As in Celery, errbacks that a worker calls itself produce no events.
     if (received.todo === 'Carry' || received.todo === 'PassOn') return;
     this.#received.add(delivery);
     this.#send(receivedEvent(received.message, shownArguments(delivery.text)));
@@ -64,7 +65,7 @@ export class TaskEvents {
     if (this.#isOn) this.#send(startedEvent(message));
   }
 
-  /** `ended` comes from `settle`; undefined if the task wants no result. */
+  /** `ended` comes from `settle`; undefined if the task stores no result. */
   ended(message: TaskMessage, outcome: Outcome, about: { ended: ResultMeta | undefined; beganMs: number }): void {
     if (!this.#isOn) return;
     const runtimeMs = this.#options.nowMs() - about.beganMs;

@@ -1,3 +1,5 @@
+// Runs tasks in a child process (`ownProcess`) instead of a thread. It exchanges the same messages as a thread, over
+// pipes, captures the process's output, and kills all its descendants when it ends.
 import { spawn, type ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { EventEmitter } from 'node:events';
@@ -17,7 +19,7 @@ type Line = ToTaskThread & { readonly kind: 'Line' };
 
 /** What Node writes before it aborts a process whose heap is full. */
 const heapIsFull = /^FATAL ERROR: .*JavaScript heap out of memory/m;
-/** One for the worker, since the kernel counts its kills for the whole container. */
+/** Shared by the whole worker, since the kernel counts its OOM kills for the whole container. */
 const deaths = new ChildDeaths();
 
 export interface ProcessOptions {
@@ -29,8 +31,8 @@ export interface ProcessOptions {
 }
 
 /**
- * Runs the program of a task thread as a process, and looks like that thread to the worker. However it ends, all that it
- * has started ends with it. Its lines have one call each.
+ * Runs the script of a task thread as a process, and looks like that thread to the worker. Its batches have one call
+ * each.
  */
 export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChannel {
   readonly #options: ProcessOptions;
@@ -38,12 +40,12 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
   readonly #child: ChildProcess;
   readonly #outputs: ProcessOutput[] = [];
   readonly #gone = Promise.withResolvers<undefined>();
-  /** It waits for the answer to a `Knock`. */
+  /** The batch that waits until the process has replied to a `Knock`, which shows that it is not blocked. */
   #offered: Line | undefined;
-  /** The number of the call that runs, or 0. */
+  /** The number of the running call, or 0. */
   #n = 0;
   #isEnded = false;
-  /** What its task then makes of the end of its children is not the task's outcome. */
+  /** Once set, an outcome is ignored: it would only be the task's reaction to its children being killed. */
   #isTerminated = false;
   #isHeapFull = false;
   #died = deaths.watch();
@@ -51,7 +53,7 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
   constructor(options: ProcessOptions) {
     super();
     this.#options = options;
-    // Nobody listens any more to a process that could not load its modules.
+    // A process that could not load its modules has no listener any more.
     this.on('error', () => undefined);
     const words = [...nodeOptions(), fileURLToPath(options.url), JSON.stringify(options.settings)];
     this.#child = spawn(process.execPath, words, {
@@ -64,7 +66,7 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
     // It could not be started, and `error` follows.
     if (this.#child.pid === undefined) return;
     this.#child.on('exit', (code, signal) => {
-      // A kill of our own must not use up one of the kernel's.
+      // A kill by the worker must not be attributed to the OOM killer.
       const lost = this.#died(code, this.#isEnded ? null : signal);
       this.#endFamily();
       this.#afterOutput(() => {
@@ -91,7 +93,7 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
   }
 
   #listen(): void {
-    // A pipe breaks when the process dies, and `exit` tells of that.
+    // A pipe breaks when the process dies, and `exit` reports that.
     for (const stream of this.#child.stdio) stream?.on('error', () => undefined);
     this.#outputs.push(
       new ProcessOutput(this.#file(1), (text) => this.#print(text, 'stdout')),
@@ -102,7 +104,7 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
       try {
         return reader.read(chunk);
       } catch {
-        // Native code has written to a file that is not its own.
+        // Native code has written to a file descriptor that is not its own.
         this.#endFamily();
         return [];
       }
@@ -122,7 +124,7 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
     else this.emit('message', message);
   }
 
-  /** The process is not blocked. It gets the line, unless that has gone to another by now. */
+  /** The process is not blocked. It gets the batch, unless that has gone to another process by now. */
   #claim(): void {
     const line = this.#offered;
     this.#offered = undefined;
@@ -151,8 +153,9 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
   }
 
   /**
-   * Calls back when all is read that the process has written so far. That is in its pipes already, and one whole turn
-   * of the event loop empties them. To wait for their end would not do: a program that was not found may hold them.
+   * Calls back when everything that the process has written so far is read. That is in its pipes already, and one full
+   * iteration of the event loop empties them. Waiting for the pipes to close would not work: a descendant that was not
+   * found may hold them open.
    */
   #afterOutput(then: () => void): void {
     setImmediate(() =>
@@ -184,7 +187,10 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
   }
 }
 
-/** The options of this Node, which a thread would have too. Left out are those that name another program, and a debugger's port. */
+/**
+ * The options of this Node process, which a thread would inherit too, except those that name another program or a
+ * debugger's port.
+ */
 function nodeOptions(): readonly string[] {
   const isOurs = (word = ''): boolean => /^(-e$|-pe?$|--(eval|print|input-type|inspect|debug-port|watch))/.test(word);
   return process.execArgv.filter((word, at, all) => !isOurs(word) && (word.startsWith('-') || !isOurs(all[at - 1])));

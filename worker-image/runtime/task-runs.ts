@@ -1,3 +1,6 @@
+// Executes the tasks of a worker and tracks those that are running. It picks the runner (inline, or thread or process),
+// reports `STARTED` and custom states, captures logs and traces, stores large results, and stops tasks that are revoked
+// or whose message was lost.
 import { ChurnMap } from '#core/base/churn-map.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { givenValuesHeader } from '#core/celery/large-value.ts';
@@ -38,11 +41,10 @@ export type RunPorts = Pick<
 interface Start {
   readonly message: TaskMessage;
   readonly states: StateWriter;
-  /** When to store `STARTED`: true at once, false never, undefined after the task has run for a second. */
+  /** When to store `STARTED`: true immediately, false never, undefined after the task has run for a second. */
   readonly isTracked: boolean | undefined;
 }
 
-/** The tasks that run in this worker. */
 export class TaskRuns {
   readonly tally: TaskTally;
   readonly #ports: RunPorts;
@@ -99,19 +101,22 @@ export class TaskRuns {
     }
   }
 
-  /** The outcome of a survivor as that of a merged message, whose own run gets a large result. Never rejects. */
+  /**
+   * Converts the outcome of a primary call into that of a duplicate, whose own run gets a large result stored. Never
+   * rejects.
+   */
   async adopt(message: TaskMessage, outcome: Outcome): Promise<Outcome> {
     return outcome.kind === 'Succeeded' ? await this.#values.adopt(message, outcome) : outcome;
   }
 
-  /** Code of the task may go on, and what it then writes is not kept. */
+  /** Ends the attempt's log. The task's code may keep running, but what it then writes is not stored. */
   #logged(running: Running, outcome: Outcome): Outcome {
     running.isLogClosed = true;
     this.#ports.logs?.ended(running, outcome);
     return outcome;
   }
 
-  /** Makes the call within a span of its own, if anybody collects traces. */
+  /** Makes the call within a span of its own, if tracing is enabled. */
   async #call(
     message: TaskMessage,
     info: TaskInfo | undefined,
@@ -145,8 +150,8 @@ export class TaskRuns {
   }
 
   /**
-   * Whether the message was lost to another worker while its task ran. Forgets it, so ask only once, when the task has
-   * ended.
+   * Whether the message was lost to another worker while its task ran. This clears the flag, so call it only once, when
+   * the task has ended.
    */
   takeLost(tag: string): boolean {
     return this.#lost.delete(tag);

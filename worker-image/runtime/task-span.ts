@@ -1,3 +1,4 @@
+// Creates the OpenTelemetry span for one execution of a task, as a child of the `traceparent` in its message.
 import { cutText } from '#core/base/cut-text.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
@@ -15,7 +16,7 @@ import {
 } from '#core/telemetry/trace.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
-/** The span of one run of a task: a part of the sender's trace, or the beginning of one if the message names none. */
+/** If the message has no trace context, the span starts a new trace. */
 export class TaskSpan {
   /** The message for the task's own code, with this span as the parent of what that code reports. */
   readonly message: TaskMessage;
@@ -39,7 +40,7 @@ export class TaskSpan {
     this.message = { ...message, headers };
   }
 
-  /** Undefined when nobody collects traces. */
+  /** Returns undefined when tracing is disabled. */
   static begin(message: TaskMessage, ports: SpanPorts): TaskSpan | undefined {
     return ports.tracing === undefined ? undefined : new TaskSpan(message, ports.tracing, ports);
   }

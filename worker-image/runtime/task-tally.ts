@@ -1,11 +1,12 @@
+// Counts a worker's running and started tasks in shared memory, so that the lease thread can report them even while the
+// main thread is blocked.
 import { WorkMeter } from './work-meter.ts';
 
 const SUMS_BYTES = 2 * Int32Array.BYTES_PER_ELEMENT;
 
-/** Counts the tasks that run and that have begun. The thread that sends the heartbeat reads the sums. */
 export class TaskTally {
   readonly memory: SharedArrayBuffer;
-  /** For how long they kept capacity busy. */
+  /** How long tasks have occupied slots. */
   readonly work: WorkMeter;
   readonly #byTask = new Map<string, number>();
   /** `[active, processed]` */
@@ -17,7 +18,7 @@ export class TaskTally {
     this.work = new WorkMeter(memory, SUMS_BYTES);
   }
 
-  /** How many runs have begun, by task. Empty in other threads. */
+  /** How many executions have started, by task name. Empty in other threads. */
   get byTask(): ReadonlyMap<string, number> {
     return this.#byTask;
   }
@@ -26,7 +27,7 @@ export class TaskTally {
     return Atomics.load(this.#sums, 0);
   }
 
-  /** How many runs have begun. */
+  /** How many executions have started. */
   get processed(): number {
     return Atomics.load(this.#sums, 1);
   }

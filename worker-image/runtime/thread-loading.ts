@@ -1,3 +1,5 @@
+// Waits for a new task thread or process to load the user's task modules, and turns a failure or timeout into
+// `TasksUnusable`.
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { FromTaskThread } from '../tasks/thread-message.ts';
 import { ProcessEnded } from './process-ended.ts';
@@ -10,7 +12,7 @@ export class TasksUnusable extends Error {
   override readonly name = 'TasksUnusable';
 }
 
-/** Waits until the thread has loaded its task modules, and returns the tasks. Throws `TasksUnusable`. */
+/** Returns the tasks that the thread has loaded. Throws `TasksUnusable`. */
 export async function firstWord(worker: TaskChannel): Promise<readonly TaskInfo[]> {
   const { promise, resolve, reject } = Promise.withResolvers<readonly TaskInfo[]>();
   const hear = (message: FromTaskThread): void => {

@@ -1,3 +1,5 @@
+// The pool of worker threads (or child processes) that run task calls. It queues calls, starts threads on demand,
+// reuses idle ones, and replaces those that die or reach their limits.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { withJournal } from '../logs/call-output.ts';
@@ -10,28 +12,27 @@ import { EndingThreads } from './ending-threads.ts';
 import { ThreadSlot, type LineEvents, type ThreadCall, type ThreadOptions } from './thread-slot.ts';
 
 const ending = 'the worker ends';
-/** The modules have loaded before, so a failure may pass. These are the pauses before the further attempts. */
+/** The delay before each retry. The modules have loaded before, so a failure may be transient. */
 const LOAD_AGAIN_MS = [500, 2_000];
 /**
- * A new thread costs as much CPU time as thousands of quick calls, so calls first wait for a busy one. After one step, one
- * thread starts. While calls go on waiting, the number that may start at once doubles every `STEPS_TO_DOUBLE` steps. A
- * pause of the whole process counts as one step.
+ * A new thread costs as much CPU time as thousands of quick calls, so calls first wait for a busy one. After one step,
+ * one thread starts. While calls keep waiting, the number that may start at once doubles every `STEPS_TO_DOUBLE` steps.
+ * A pause of the whole process counts as one step.
  */
 const START_STEP_MS = 10;
 const STEPS_TO_DOUBLE = 5;
 
 /**
- * Runs each call in a thread that runs nothing else at the same time. Threads start when calls keep waiting, are reused,
- * and are replaced when they die or have done as much as their limits allow. Quick calls that come
- * together share a thread, one after the other (`CallLines`). With `ownProcess` all that holds for processes, but they are
- * not shared.
+ * Runs each call in a thread that runs nothing else at the same time. Quick calls that arrive together share a thread,
+ * one after the other (`CallLines`). With `ownProcess` the same holds for processes, except that calls are never
+ * batched.
  */
 export class ThreadRunner implements CallRunner {
   readonly tasks: readonly TaskInfo[];
   readonly #options: ThreadOptions;
   readonly #idle: ThreadSlot[] = [];
   readonly #busy = new Set<ThreadSlot>();
-  /** They count as busy, too. */
+  /** Blocked threads also count as busy. */
   readonly #blocked: BlockedThreads;
   readonly #ending: EndingThreads;
   /** How many threads are loading their tasks. */
@@ -88,13 +89,14 @@ export class ThreadRunner implements CallRunner {
     return new ThreadRunner(options, this.tasks, this.#ending);
   }
 
-  /** Any thread, also an idle one, may be in a call into native code, for which the end of the process would wait. */
+  /** Any thread, even an idle one, may be in a call into native code, for which the exit of the process would wait. */
   get mayHoldProcess(): boolean {
     return !this.#ending.haveAllEnded;
   }
 
   run(call: TaskCall, given: CallSupport): Promise<Outcome> {
-    // A process has no share in the journal. What it writes after the end of its call does not get here.
+    // A child process cannot write to the journal, so its output is journaled here. What it writes after the end of its
+    // call does not get here.
     const support = this.#options.ownProcess === true ? withJournal(given, call, () => false) : given;
     return new Promise((end) => {
       this.#waiting.push({ call, support, end });
@@ -108,7 +110,7 @@ export class ThreadRunner implements CallRunner {
     await Promise.all([...this.#idle, ...this.#busy].map((slot) => slot.kill(ending)));
   }
 
-  /** Waits for the other calls of this moment, which may share a line. */
+  /** Waits for the other calls of this tick, which may share a batch. */
   #dispatchSoon(): void {
     if (this.#isDispatchDue || this.#waiting.length === 0) return;
     this.#isDispatchDue = true;
@@ -139,7 +141,7 @@ export class ThreadRunner implements CallRunner {
 
   #linesOf(calls: readonly ThreadCall[]): readonly (readonly ThreadCall[])[] {
     const { tasks = Infinity, kibibytes = Infinity } = this.#options.limits ?? {};
-    // The limits of a thread are checked between two lines, and they hold for each call.
+    // The limits of a thread are only checked between batches, but must hold for each call.
     const areSingle = this.#options.ownProcess === true || Math.min(tasks, kibibytes) < Infinity;
     return areSingle ? calls.map((each) => [each]) : this.#lines.of(calls);
   }
@@ -160,7 +162,7 @@ export class ThreadRunner implements CallRunner {
     this.#dispatch();
   }
 
-  /** If the thread cannot load the tasks, the line that has waited longest is lost. */
+  /** If the thread cannot load the tasks, the calls of the batch that has waited longest are lost. */
   async #startThread(): Promise<void> {
     this.#starting += 1;
     try {
@@ -203,7 +205,10 @@ export class ThreadRunner implements CallRunner {
     return !this.#isClosed && limits !== undefined && slot.isSpent(limits);
   }
 
-  /** The new thread loads its tasks now, so that the next call need not wait. If it fails, that call's own start says why. */
+  /**
+   * The new thread loads its tasks now, so that the next call need not wait. If that fails, the thread started for that
+   * call reports why.
+   */
   async #replace(slot: ThreadSlot): Promise<void> {
     void slot.kill('it is replaced by a new one');
     this.#starting += 1;

@@ -1,3 +1,5 @@
+// One thread or child process of the pool (`thread-runner.ts`). It sends the thread a batch of calls, relays their
+// logs, states and outcomes, and takes back the calls that have not started if the thread stalls or dies.
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { TaskCall } from '../tasks/call.ts';
 import type { LeftError } from '../tasks/left-error.ts';
@@ -14,36 +16,36 @@ import { TaskProcess } from './task-process.ts';
 import { describe, firstWord, typeOf } from './thread-loading.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
-/** After this time the calls that still wait in a line go to other threads, and the results so far are read. */
+/** After this time the calls that still wait in a batch go to other threads, and the results so far are read. */
 const PATIENCE_MS = 10;
 /**
- * A thread has a second to claim its line. The second is counted in steps, so that a pause of the whole process, which
- * the thread cannot help, costs it only one of them.
+ * A thread has a second to claim its batch. The second is counted in steps, so that a pause of the whole process, which
+ * is not the thread's fault, costs it only one of them.
  */
 const CLAIM_STEP_MS = 200;
 const CLAIM_STEPS = 5;
 
 export interface ThreadOptions {
-  /** The thread's program. */
+  /** The thread's script. */
   readonly url: URL;
   readonly tasksPath: string;
   /** Whether each thread is a process of its own. Default: false. */
   readonly ownProcess?: boolean;
-  /** Whether what a process prints past JavaScript becomes lines of its task's log. Default: it is printed here. */
+  /** Whether what a process prints outside JavaScript becomes lines of its task's log. Default: it is printed here. */
   readonly logsOutput?: boolean;
   /** Receives uncaught errors that make no call fail. */
   readonly onLeft: (error: LeftError) => void;
-  /** Default: none. */
+  /** Default: no limits. */
   readonly limits?: ThreadLimits;
-  /** Hears of threads that cannot be used. Default: nobody. */
+  /** Gets warnings about threads that cannot be used. Default: none are logged. */
   readonly log?: Pick<WorkerLog, 'warn'>;
   /** How many calls may run at once. Default: 1. */
   readonly concurrency?: number;
-  /** Called when so many threads cannot be ended that only a new process helps. */
+  /** Called when so many threads cannot be terminated that only restarting the process helps. */
   readonly onClogged?: () => void;
 }
 
-/** After so much a thread is replaced, but never in the middle of a call. */
+/** The number of tasks, and the memory, at which a thread is replaced. That never happens in the middle of a call. */
 export interface ThreadLimits {
   readonly tasks: number;
   readonly kibibytes: number;
@@ -56,14 +58,16 @@ export interface ThreadCall {
   readonly end: (outcome: Outcome) => void;
 }
 
-/** What a thread reports about a line of calls. */
+/** What a thread reports about a batch of calls. */
 export interface LineEvents {
   took(task: string, ms: number): void;
-  /** These calls have not begun, and will not run in this thread. They waited behind a call of the task `behind`. */
+  /** These calls have not started, and will not run in this thread. They waited behind a call of the task `behind`. */
   returned(calls: readonly ThreadCall[], behind: string): void;
-  /** The thread has begun none of its line: it is dead, or other code blocks it. `done` follows when that is over. */
+  /**
+   * The thread has started none of its batch: it is dead, or other code blocks it. `done` follows when that is over.
+   */
   refused(calls: readonly ThreadCall[], slot: ThreadSlot): void;
-  /** No call is left. The thread may be dead. */
+  /** No call remains. The thread may be dead. */
   done(slot: ThreadSlot): void;
 }
 
@@ -87,13 +91,13 @@ export class ThreadSlot {
   #events: LineEvents | undefined;
   #patience: NodeJS.Timeout | undefined;
   #n = 0;
-  /** The number of the latest call that is known to have begun. All calls before it have ended. */
+  /** The number of the latest call that is known to have started. All calls before it have ended. */
   #begun = 0;
-  /** How many calls it was given. */
+  /** How many calls the thread was given. */
   #calls = 0;
   #kibibytes = 0;
   #lastTask: string | undefined;
-  /** The outcome of the call with which the thread has died. */
+  /** Set once the thread has died: the outcome of the call that it was running. */
   #death: Outcome | undefined;
 
   private constructor(
@@ -113,7 +117,7 @@ export class ThreadSlot {
       const told = `its thread ended with ${typeOf(error)}`;
       if (error instanceof ProcessEnded) this.#death ??= error.lost;
       this.#die(`its thread ended with ${describe(error)}`, { told, isOutOfMemory });
-      // An error may overtake the ends of earlier calls. They all arrive before `exit`.
+      // An error may overtake the messages that end earlier calls. They all arrive before `exit`.
       if (this.#line.length === 1) this.#loseCalls();
     });
     worker.on('exit', (code) => {
@@ -152,12 +156,12 @@ export class ThreadSlot {
     return this.#death !== undefined;
   }
 
-  /** Whether it has done enough, and another thread has to take its place. */
+  /** Whether the thread has reached a limit, and has to be replaced. */
   isSpent({ tasks, kibibytes }: ThreadLimits): boolean {
     return this.#calls >= tasks || this.#kibibytes >= kibibytes;
   }
 
-  /** Runs calls, if there are any, one after the other. The thread has to be alive and free. */
+  /** Runs a batch of calls, which may be empty, one after the other. The thread has to be alive and free. */
   run(line: readonly ThreadCall[], events: LineEvents): void {
     this.#line = [...line];
     this.#events = events;
@@ -165,7 +169,8 @@ export class ThreadSlot {
       this.#goOn();
       return;
     }
-    // What blocks or ends a new thread comes from the modules, and would do the same to the next. So it keeps its call.
+    // Whatever blocks or kills a new thread comes from the task modules, and would do the same to the next. So a new
+    // thread's first call is never taken back.
     const isNew = this.#calls === 0;
     this.#n = this.#calls + 1;
     this.#calls += line.length;
@@ -176,10 +181,10 @@ export class ThreadSlot {
     else this.#awaitClaim(CLAIM_STEPS);
   }
 
-  /** Ends the thread, whatever it does. Its call is lost. */
+  /** Terminates the thread, whatever it is doing. Its call is lost. */
   async kill(why: string): Promise<void> {
     this.#die(why);
-    // A process is gone at once, so its call can wait for its last output. A thread may take long.
+    // A process dies immediately, so its call can wait for its last output. A thread may take long.
     if (!(this.#worker instanceof TaskProcess)) this.#loseCalls();
     await this.#ending.end(this.#worker, this.#lastTask);
     this.#loseCalls();
@@ -196,7 +201,7 @@ export class ThreadSlot {
     this.#goOn();
   }
 
-  /** Call this when the first call of the line has begun, or when there is none left. */
+  /** Call this when the first call of the batch has started, or when none remains. */
   #goOn(): void {
     const [first] = this.#line;
     if (first === undefined) {
@@ -215,12 +220,12 @@ export class ThreadSlot {
     first.support.onCut(() => {
       if (this.#line[0] !== first) return;
       this.#takeBack();
-      // If a later call has begun, this one has ended, and the thread belongs to that call.
+      // If a later call has started, this one has ended, and the thread belongs to that call.
       if (this.#line[0] === first && this.#line.length === 1) void this.kill('its time was over');
     });
   }
 
-  /** Returns the calls that the thread has not begun, and ends those that it has finished. */
+  /** Returns the calls that the thread has not started to the pool, and ends those that it has finished. */
   #takeBack(): void {
     const unclaimed = this.#gate.close();
     if (unclaimed === Infinity) return;

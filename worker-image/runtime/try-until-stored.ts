@@ -1,3 +1,4 @@
+// Retries a write to the broker or the result store forever, so that the effects of a finished task are never lost.
 import { isRedisFull } from '#io/redis/full-redis.ts';
 import { pause, type WorkerClock } from './worker-clock.ts';
 import type { WorkerLog } from './worker-ports.ts';
@@ -10,9 +11,8 @@ const waitsForMemory =
 export type TryPorts = Pick<WorkerClock, 'after'> & { readonly log: WorkerLog };
 
 /**
- * Repeats `call` until it succeeds. What a finished task left behind must not be lost, so the worker keeps the message
- * claimed until then: only the worker's death returns it to the queue. The log gets each distinct error once, and a
- * line when `call` has succeeded.
+ * Repeats `call` until it succeeds. The worker keeps the message claimed until then: only the worker's death requeues
+ * it. Each distinct error is logged once, and so is the eventual success.
  */
 export async function tryUntilStored<T>(ports: TryPorts, call: () => Promise<T>): Promise<T> {
   const told = new Set<string>();

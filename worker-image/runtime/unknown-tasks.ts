@@ -1,3 +1,5 @@
+// When a worker claims a task that it does not have, as during a rollout, this asks the operator whether other workers
+// may have it. That decides whether the message is requeued or fails with `NotRegistered`.
 import type { TaskPlace } from '#core/routing/where-known.ts';
 import { BrokerUnavailable, type Delivery } from '#io/brokers/broker.ts';
 import type { AskWhereKnown } from '#io/brokers/task-places.ts';
@@ -10,24 +12,23 @@ export interface UnknownTasksPorts extends Pick<WorkerClock, 'nowMs'> {
 }
 
 /**
- * How long to wait for the operator's answer. Another replica takes over within five seconds. After this time there is
- * no operator, or one that is too old to answer.
+ * How long to wait for the operator's reply. Another replica takes over within five seconds. After this time there is
+ * no operator, or one that is too old to reply.
  */
 const PATIENCE_MS = 15_000;
 const MOST_QUESTIONS = 1_000;
 
 interface Question {
   isOnItsWay: boolean;
-  /** When the oldest unanswered question was sent, by the clock of this worker and by that of the server. */
+  /** When the oldest unanswered query was sent, by the clock of this worker and by that of the server. */
   open?: { readonly fromMs: number; readonly askedAtMs: number } | undefined;
   /** Valid for messages that this worker saw first at `asOfMs` or earlier. */
   answer?: { readonly place: TaskPlace; readonly asOfMs: number };
 }
 
 /**
- * Finds out whether other workers may know the tasks that this worker does not know. Each message needs an answer that
- * is newer than the message's arrival. An older answer may be outdated, and a message that goes back too soon would
- * return at once.
+ * Each message needs a reply that is newer than the message's arrival. An older one may be outdated, and a message that
+ * is requeued too soon would come back immediately.
  */
 export class UnknownTasks {
   readonly #ports: UnknownTasksPorts;
@@ -38,7 +39,7 @@ export class UnknownTasks {
     this.#ports = ports;
   }
 
-  /** Whether other workers may know the task. Undefined while there is no answer: ask again in a moment. */
+  /** Whether other workers may know the task. Undefined while there is no reply: call again in a moment. */
   placeOf(delivery: Delivery, task: string): TaskPlace | undefined {
     const nowMs = this.#ports.nowMs();
     const metAtMs = this.#metAtMs.get(delivery) ?? nowMs;
@@ -75,8 +76,8 @@ export class UnknownTasks {
       question.answer = { place: known.place, asOfMs: question.open.fromMs };
       question.open = undefined;
     } catch (error) {
-      // The wait for an answer starts anew when the broker is back. Until then nobody received the question, and the
-      // operator has to reconnect as well.
+      // The timeout restarts when the broker is back. Until then nobody received the query, and the operator has to
+      // reconnect as well.
       question.open = undefined;
       if (isRefused(error)) question.answer = { place: 'Nowhere', asOfMs: fromMs };
       log.debug({ ...asked, error: (error as Error).message }, 'could not ask where a task is known');
@@ -86,7 +87,7 @@ export class UnknownTasks {
   }
 }
 
-/** True if the broker will never accept a question from this account. */
+/** True if the broker will never accept a query from this account. */
 function isRefused(error: unknown): boolean {
   return error instanceof BrokerUnavailable && (error.isForbidden || error.isRefusal);
 }

@@ -1,13 +1,15 @@
+// Measures the total time for which tasks have occupied a worker's slots, and how many have ended. The lease thread
+// reports both to the operator, which scales the pool by them.
 import type { WorkReport } from '#core/scaling/task-time.ts';
 
-/** Keeps the sums small: times count from here. */
+/** Times count from here, to keep the sums small. */
 const SINCE_MS = Date.UTC(2026, 0);
-/** More tasks than this never run at once. */
+/** Shifts a time above the 12 bits that count the running tasks. More tasks than this never run at once. */
 const UNIT = 4096n;
 
 /**
- * Adds up for how long tasks keep the worker's capacity busy. Another thread may read the sum at any moment, also while
- * the main thread is blocked. One number holds the sum and how many tasks run, so that nobody reads half a change.
+ * Another thread may read the sum at any moment, even while the main thread is blocked. One number holds both the sum
+ * and how many tasks run, so that nobody reads half an update.
  */
 export class WorkMeter {
   static readonly bytes = 2 * BigInt64Array.BYTES_PER_ELEMENT;

@@ -1,6 +1,6 @@
 import type { Timers } from '#core/base/timers.ts';
 
-/** Time as a worker sees it. */
+/** The clock and timers that the worker's runtime gets as a dependency, so that tests can use virtual time. */
 export interface WorkerClock {
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;

@@ -1,3 +1,5 @@
+// The dependencies (ports) and settings of `TaskWorker`. `worker-image/main.ts` supplies the real ones; local runs and
+// tests supply in-memory ones, and omit the optional ones.
 import type { CeleryEvent } from '#core/celery/event.ts';
 import type { LogicalClock } from '#core/celery/logical-clock.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
@@ -26,37 +28,37 @@ export interface WorkerLog {
   error(fields: object, message: string): void;
 }
 
-/** Receives the messages that this worker claims and releases, and keeps their lease fresh. */
+/** Tracks the messages that this worker claims and releases, and renews their lease. */
 export interface LeaseBooks {
   took(tags: readonly string[]): void;
   released(tags: readonly string[]): void;
   /**
-   * How many tasks may run in this worker from now on. Undefined means its full concurrency. Left out where nobody
-   * scales the workers.
+   * Reports how many tasks may run in this worker from now on. Undefined means its full concurrency. Absent where
+   * nothing scales the workers.
    */
   hasRoomFor?(tasks: number | undefined): void;
 }
 
 /** Celery's events about the worker itself: `worker-online`, and `worker-heartbeat` every two seconds. */
 export interface Heart {
-  /** The worker hears remote control from now on, so it may be asked about itself. */
+  /** Announces the worker, once it is subscribed to remote control and can be inspected. */
   goOnline(): void;
-  /** Sends one heartbeat more, now. */
+  /** Sends an extra heartbeat now. */
   beat(): void;
 }
 
-/** Publishes events of tasks. Resolves to the number of listeners, and throws `BrokerUnavailable`. */
+/** Publishes Celery's task events. Resolves to the number of subscribers, and throws `BrokerUnavailable`. */
 export type PublishEvents = (events: readonly CeleryEvent[]) => Promise<number>;
 
-/** A call that runs. */
+/** A running call whose output is captured. */
 export interface LoggedRun {
   readonly message: TaskMessage;
   readonly startedMs: number;
-  /** `begin` sets it. */
+  /** Set by `begin`. */
   isJournaled?: boolean;
 }
 
-/** Hears what calls write, and how they end. `add` is not called after `ended`. */
+/** Receives the output of calls, and their outcomes. `add` is not called after `ended`. */
 export interface RunLogs {
   begin(run: LoggedRun): CallLogging;
   add(run: LoggedRun, text: string): void;
@@ -67,12 +69,12 @@ export interface RunLogs {
 export interface WorkerPorts extends WorkerClock {
   readonly consumer: Consumer;
   readonly results: ResultStore;
-  /** Where large values are. Absent if the connection names no such store. */
+  /** The store for large values. Absent if the connection names none. */
   readonly values?: ValueStore | undefined;
-  /** Left out where no list travels by reference. */
+  /** Absent where no list is passed by reference. */
   readonly joins?: JoinBooks | undefined;
   readonly chords: ChordCounter;
-  /** Left out where no run is worker-driven. */
+  /** Absent where no run is worker-driven. */
   readonly claims?: StepClaims;
   readonly lease: LeaseBooks;
   readonly threads: CallRunner;
@@ -84,20 +86,20 @@ export interface WorkerPorts extends WorkerClock {
   readonly logicalClock?: LogicalClock;
   /** Default: a new one. */
   readonly tally?: TaskTally;
-  /** Left out, like `publishEvents`, where nobody can listen. */
+  /** Absent, like `publishEvents`, where nobody can subscribe to events. */
   readonly heart?: Heart;
   readonly publishEvents?: PublishEvents;
-  /** Writes to the record of attempts. Left out where nobody can read it. */
+  /** Writes attempt events. Absent where nobody reads them. */
   readonly writeNotes?: (write: NoteWrite) => Promise<void>;
-  /** Why an earlier worker died. Left out where no operator could say. */
+  /** Reads why an earlier worker died. Absent where no operator records that. */
   readonly readCause?: (incarnation: string) => Promise<KeptCause>;
-  /** Keeps the logs of attempts. Default: none are kept. */
+  /** Stores the logs of attempts. Default: none are stored. */
   readonly logs?: RunLogs | undefined;
-  /** Called when remote control asks the program to end. */
+  /** Called when remote control asks the worker to shut down. */
   readonly onShutDown?: () => void;
   /** Default: no other worker knows a task that this worker does not know. */
   readonly askWhereKnown?: AskWhereKnown;
-  /** Default: nobody collects traces. */
+  /** Default: tracing is disabled. */
   readonly tracing?: Tracing | undefined;
 }
 
@@ -107,18 +109,15 @@ export interface WorkerSettings {
   readonly concurrency: number;
   /** Celery's nodename of this worker, which readers of results see: `<pool>@<pod>`. */
   readonly hostname: string;
-  /** For the record of attempts. */
+  /** Identifies the pod in attempt events. */
   readonly pod?: { readonly namespace: string; readonly podUid: string };
-  /**
-   * When to store STARTED, for tasks that do not say it themselves: true at once, false never, undefined after a
-   * second.
-   */
+  /** When to store STARTED, for tasks without the option: true immediately, false never, undefined after a second. */
   readonly trackStarted: boolean | undefined;
   /** Whether failed tasks are logged. Default true. */
   readonly tellsFailures?: boolean;
-  /** What `inspect` tells about the worker's surroundings. */
+  /** What `celery inspect` reports about the worker's configuration. */
   readonly facts?: WorkerFacts;
-  /** No other worker takes from these queues. Default false. */
+  /** No other worker consumes these queues. Default false. */
   readonly isAlone?: boolean;
   /** Limits for messages that wait for their eta. Default: `delayedBounds`. */
   readonly delayed?: DelayedBounds;

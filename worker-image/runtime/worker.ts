@@ -1,3 +1,6 @@
+// The main loop of the TypeScript worker: claims Celery messages while it has free slots, and starts, schedules or
+// holds each. `in-hand.ts` then runs the task, and stores and publishes what a Celery worker would. It also implements
+// revoking and draining.
 import { LogicalClock } from '#core/celery/logical-clock.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { ControlledWorker, TimeLimits } from '../control/controlled-worker.ts';
@@ -19,17 +22,16 @@ import { UnknownTasks } from './unknown-tasks.ts';
 import { pause } from './worker-clock.ts';
 import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
 
-/** Pause between claims while the broker is away. */
+/** Pause between claims while the broker is unreachable. */
 const CLAIM_AGAIN_MS = 500;
-/** Pause when even the largest claim brought only messages that are not due yet and for which there is no room. */
+/** Pause when even the largest claim brought only messages that are not due yet, and that the worker cannot hold. */
 const TOO_EARLY_MS = 250;
 
-/** Claims messages while it has free capacity, runs their tasks, and leaves behind what Celery's worker would. */
 export class TaskWorker implements ControlledWorker {
   readonly settings: WorkerSettings;
   readonly startedMs: number;
   readonly #ports: WorkerPorts;
-  /** The tasks, with the time limits that hold now. */
+  /** The tasks, with their current time limits. */
   readonly #infos: Map<string, TaskInfo>;
   readonly runs: TaskRuns;
   readonly delayed: Delayed;
@@ -44,7 +46,7 @@ export class TaskWorker implements ControlledWorker {
   readonly #unknown: UnknownTasks | undefined;
   readonly #stop = new AbortController();
   /**
-   * The least number of messages to claim, even if less capacity is free. It grows while the front of the queues has
+   * The minimum number of messages to claim, even if fewer slots are free. It grows while the front of the queues has
    * only messages that are not due yet, so that the worker finds due ones behind them.
    */
   #reach = 1;
@@ -141,8 +143,8 @@ export class TaskWorker implements ControlledWorker {
   }
 
   /**
-   * Stops claiming, hands back messages that have not begun, and waits until all running tasks have ended or `graceMs`
-   * is over. Resolves to true if all have ended. Otherwise the caller has to hand back the messages of those that still
+   * Stops claiming, requeues messages that have not started, and waits until all running tasks have ended or `graceMs`
+   * is over. Resolves to true if all have ended. Otherwise the caller has to requeue the messages of those that still
    * run.
    */
   async drain(graceMs: number): Promise<boolean> {
@@ -192,9 +194,9 @@ export class TaskWorker implements ControlledWorker {
   async #claim(free: number): Promise<void> {
     const { consumer } = this.#ports;
     const deliveries = await consumer.claim(Math.min(Math.max(free, this.#reach), MOST_A_CLAIM), this.busy);
-    // The worker was asked to stop while the claim was on its way.
+    // The worker was asked to stop while the claim was in progress.
     if (this.#stop.signal.aborted) return handBack(deliveries, this.#ports);
-    // This pod will be removed soon. Another worker can wait until these messages are due.
+    // This pod is cordoned and will be removed soon. Another worker can wait until these messages are due.
     if (consumer.isResting) await handBack(this.delayed.release(), this.#ports);
     if (deliveries.length === 0) return consumer.awaitWork(this.#stop.signal);
     const reach = this.#reach;
@@ -204,8 +206,8 @@ export class TaskWorker implements ControlledWorker {
   }
 
   /**
-   * Begins the claimed messages, schedules them, or keeps them until they are due. Returns false if none was due and
-   * there was no room to keep any.
+   * Starts the claimed messages, schedules them, or holds them until they are due. Returns false if none was due and
+   * none could be held.
    */
   async #take(deliveries: readonly Delivery[]): Promise<boolean> {
     this.#ports.lease.took(deliveries.map(({ tag }) => tag));
@@ -226,7 +228,9 @@ export class TaskWorker implements ControlledWorker {
     return hasUse;
   }
 
-  /** Begins a message that has waited. Without room it joins the back of its queue, as if it had been sent now. */
+  /**
+   * Handles a message that has waited. If no slot is free it goes to the back of its queue, as if it had been sent now.
+   */
   #begin(delivery: Delivery): void {
     const received = this.#receive(delivery);
     if (received.todo === 'Run' && this.#early?.isInDoubt(delivery) === true)
@@ -243,7 +247,7 @@ export class TaskWorker implements ControlledWorker {
     return early.length > 0 && this.#early !== undefined && this.#early.store(early);
   }
 
-  /** Returns false if there is no room for the message: all capacity is in use, or a suspect limits it. */
+  /** Returns false if there is no slot for the message: all are in use, or a suspect limits the concurrency. */
   #start(delivery: Delivery, received: Begun): boolean {
     const room = Math.min(this.#room, delivery.suspicion?.atOnce ?? Infinity);
     if (received.todo !== 'End' && this.busy >= room) return false;
@@ -268,8 +272,8 @@ export class TaskWorker implements ControlledWorker {
   }
 
   /**
-   * Keeps a message until it is due. Messages for which there is no room go to the back of their queues. Returns true
-   * if this one was kept.
+   * Holds a message until it is due. Messages that do not fit go to the back of their queues. Returns true if this one
+   * is held.
    */
   #wait(delivery: Delivery, received: Received & { todo: 'Wait' }): boolean {
     const { message, delayMs, limitedTask } = received;

@@ -1,3 +1,5 @@
+// Celery's automatic retries for TypeScript tasks: which errors `autoretryFor` matches, the exponential backoff with
+// jitter, and how these options appear in `celery inspect`.
 import { chanceOf } from '#core/base/chance.ts';
 import type { TaskRequest } from './call.ts';
 import type { ErrorKind, TaskOptions } from './task-options.ts';
@@ -19,8 +21,9 @@ export function isRetriedByItself(
 }
 
 /**
- * A class is compared itself, because a minifier may give two classes the same name. Only the classes of JavaScript are
- * also compared by name: a test runner has its own `Error`, and a task may throw something that is no error.
+ * A class is compared by identity, because a minifier may give two classes the same name. Only JavaScript's built-in
+ * classes are also compared by name: a test runner has its own `Error`, and a task may throw something that is no
+ * error.
  */
 function isOfKind(error: unknown, names: ReadonlySet<string>, kind: ErrorKind): boolean {
   if (typeof kind === 'string') return names.has(kind);
@@ -32,9 +35,9 @@ function isNative(kind: ErrorKind): boolean {
 }
 
 /**
- * The seconds until the next run by `retryBackoff`, as Celery counts them: 1, 2, 4, … times the factor, or with jitter
- * anything from 0 up to that. The jitter depends only on the task's id and its retries, so a test gives the same times
- * in every run.
+ * The seconds until the next retry by `retryBackoff`, as Celery computes them: 1, 2, 4, … times the factor, or with
+ * jitter anything from 0 up to that. The jitter depends only on the task's id and its retries, so a test gets the same
+ * times in every run.
  */
 export function backoffSeconds(
   { retryBackoff = false, retryBackoffMax = LONGEST_BACKOFF_SECONDS, retryJitter = true }: TaskOptions,
@@ -46,7 +49,9 @@ export function backoffSeconds(
   return retryJitter ? Math.round(chanceOf(`${id}/${retries}`) * longest * 1_000) / 1_000 : longest;
 }
 
-/** The options of a task about retries, as Celery shows those of its own tasks. Those that it would leave out are missing. */
+/**
+ * A task's retry options, as `celery inspect` shows those of Celery's tasks. Those that Celery would omit are missing.
+ */
 export function shownRetries(options: TaskOptions): Readonly<Record<string, string>> {
   const { maxRetries = defaultMaxRetries, defaultRetryDelay = defaultRetryDelaySeconds } = options;
   const { autoretryFor, dontAutoretryFor, retryBackoff, retryBackoffMax, retryJitter } = options;

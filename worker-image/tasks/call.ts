@@ -1,3 +1,5 @@
+// The types of one call of a TypeScript task: the request that the task sees, its arguments, its possible outcomes, and
+// the host through which it reaches the worker.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { LeftError } from './left-error.ts';
@@ -28,7 +30,10 @@ export interface TaskRequest {
   readonly hostname: string;
 }
 
-/** `InMemory`, or the start of the attempt if its lines also go into the journal. */
+/**
+ * How a call's log is captured: `InMemory`, or the start time of the attempt if its lines also go into the journal
+ * file.
+ */
 export type CallLogging = 'InMemory' | number;
 
 export type PrintStream = 'stdout' | 'stderr';
@@ -38,7 +43,7 @@ export interface TaskCall {
   readonly request: TaskRequest;
   readonly argsText: JsonText;
   readonly kwargsText: JsonText;
-  /** Set if the log of the attempt is kept. */
+  /** Set if the log of the attempt is stored. */
   readonly logging?: CallLogging | undefined;
 }
 
@@ -60,18 +65,24 @@ export type LogLevel = 'debug' | 'info' | 'warn' | 'error';
 export interface CallHost {
   updateState(state: string, metaText: JsonText): Promise<void>;
   log(level: LogLevel, message: string, fields: Readonly<Record<string, unknown>>): void;
-  /** Hears what the task writes to stdout and stderr, if its log is kept. With `stream`, the worker has to write it there. */
+  /**
+   * Receives what the task writes to stdout and stderr, if its log is stored. With `stream`, the worker has to write it
+   * there.
+   */
   print?(text: string, stream?: PrintStream): void;
   /**
    * Aborts when the task should stop: at a time limit, when it is revoked, or when its message no longer belongs to
    * this worker.
    */
   signal(): AbortSignal;
-  /** The call fails because of an error outside its promise. Its code may still run after the call has ended. */
+  /**
+   * Reports that the call fails because of an error outside its promise. Its code may still run after the call has
+   * ended.
+   */
   abandon(): void;
   /** Reports an uncaught error that came too late to fail the call. */
   leave(error: LeftError): void;
   readonly askForValues?: AskForValues | undefined;
-  /** The values that the arguments referred to are read, and the task's code begins. */
+  /** Reports that the large values in the arguments have been fetched, and that the task's code starts. */
   hasValues?(given: CallArguments): void;
 }

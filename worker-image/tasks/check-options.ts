@@ -1,3 +1,4 @@
+// Validates the options that a user passes to `task()`, and explains each mistake with advice on what to write instead.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
 import * as values from './option-values.ts';
@@ -46,7 +47,10 @@ const checks: Readonly<Record<keyof TaskOptions, values.Check>> = {
   priority,
 };
 
-/** Options whose unusable values never kept a module from loading. Programs rely on that. */
+/**
+ * Invalid values of these options only cause a warning. They never kept a module from loading, and programs rely on
+ * that.
+ */
 const tolerated: ReadonlySet<string> = new Set([
   'name',
   'inline',
@@ -58,8 +62,8 @@ const tolerated: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Names every option that does not exist or has a value that cannot be used, and says what to write instead. It throws a
- * `TypeError`, whose stack shows the place of the call. If the task can do without these options, it warns.
+ * Reports every option that does not exist or has an invalid value. It throws a `TypeError`, whose stack shows where
+ * `task()` was called. If the task can do without these options, it only warns.
  */
 export function demandUsable(options: TaskOptions, task: string, warn: (text: string) => void): void {
   const wrong = Object.entries(options).flatMap(([name, value]) => {

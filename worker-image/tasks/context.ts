@@ -1,3 +1,6 @@
+// The context that a running task gets from `current()`: its request, abort signal, log, `retry` and `updateState`. An
+// AsyncLocalStorage tracks which task or module any code belongs to, so that uncaught errors and output are attributed
+// to it.
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { CallHost, LogLevel, TaskRequest } from './call.ts';
 import { encodeValue } from './encode-value.ts';
@@ -26,8 +29,8 @@ export interface TaskContext {
 type TakeError = (error: unknown) => void;
 
 /**
- * The task whose code runs, or the module that is being loaded. Everything that this code starts keeps its origin,
- * however long it goes on.
+ * The task whose code runs, or the module that is being loaded. All asynchronous work that this code starts keeps its
+ * origin, however long it lasts.
  */
 interface Origin {
   readonly context?: () => TaskContext;

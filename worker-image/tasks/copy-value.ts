@@ -1,8 +1,11 @@
+// Deep-copies a decoded argument. `value-reader.ts` uses it when several references name the same stored value, because
+// a task may mutate what it gets.
+
 export function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 }
 
-/** A deep copy of a decoded argument. Unlike with `structuredClone`, a Buffer stays one, and an iterator stays itself. */
+/** Unlike with `structuredClone`, a Buffer stays a Buffer, and an async iterator is not copied. */
 export function copyOf(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Symbol.asyncIterator in value) return value;
   if (Array.isArray(value)) return value.map(copyOf);

@@ -1,3 +1,5 @@
+// Serializes what a TypeScript task returns as the JSON that Celery and kombu use, including bytes, dates, maps and
+// sets. Values that JSON would silently lose are rejected with an explanation.
 import { isUtf8 } from 'node:buffer';
 import { types } from 'node:util';
 import { isoOf } from '#core/base/iso-date.ts';
@@ -5,7 +7,7 @@ import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { pythonNumber, stringifyPythonJson, type Replacer } from '#core/base/python-json.ts';
 import { isError } from './is-error.ts';
 
-/** A task returned or reported a value that no message can hold. Celery's clients know this error by its name. */
+/** A task returned or reported a value that cannot be serialized. Celery's clients know this error by its name. */
 export class EncodeError extends Error {
   override readonly name = 'EncodeError';
 

@@ -1,3 +1,5 @@
+// Finds the functions that a user's task module exports, each of which becomes a task. It handles named exports,
+// default exports and CommonJS modules.
 import { types } from 'node:util';
 import { saidOf, type TaskFunction } from './task.ts';
 

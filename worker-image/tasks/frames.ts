@@ -1,8 +1,9 @@
+// Length-prefixed framing for the messages that the worker and a task process exchange over pipes.
 import { deserialize, serialize } from 'node:v8';
 
 const HEAD_BYTES = 4;
 
-/** A message for a stream between two processes: its length, and then its value as a thread would get it. */
+/** Encodes a message as its length followed by its V8 serialization, so that it arrives as it would in a thread. */
 export function frameOf(message: unknown): Buffer {
   const body = serialize(message);
   const head = Buffer.allocUnsafe(HEAD_BYTES);
@@ -10,7 +11,7 @@ export function frameOf(message: unknown): Buffer {
   return Buffer.concat([head, body]);
 }
 
-/** Cuts a stream into the messages of `frameOf`. */
+/** Splits a stream into the messages that `frameOf` encoded. */
 export class FrameReader<Message> {
   #chunks: Buffer[] = [];
   #bytes = 0;

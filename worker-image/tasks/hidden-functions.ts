@@ -1,8 +1,8 @@
 import { functionsOf, isClass, type TaskModule } from './exported-functions.ts';
 
 /**
- * Warns about functions that the author of a module without tasks may have taken for tasks: methods of a class or of an
- * object, which a message cannot call.
+ * Returns warnings for a task module that exports no task, but has methods of a class or an object that its author may
+ * have meant as tasks. A message cannot call those.
  */
 export function hiddenFunctions(module: TaskModule): readonly string[] {
   if (functionsOf(module).length > 0) return [];

@@ -2,8 +2,8 @@ import type { TaskRequest } from './call.ts';
 import { requestOfOrigin } from './context.ts';
 
 /**
- * Makes `process.exit` throw where it would take another task with it. `refuses` gets the request of the task whose code
- * calls it.
+ * Patches `process.exit` to throw when leftover code of a finished task calls it while another task runs in the same
+ * thread, which it would kill. `refuses` gets the request of the task whose code makes the call.
  */
 export function guardExit(refuses: (caller: TaskRequest) => boolean): void {
   const exit = process.exit.bind(process);

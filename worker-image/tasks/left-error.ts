@@ -1,7 +1,7 @@
 import type { Raised } from '#core/execution/outcome.ts';
 
 /**
- * An uncaught error that makes no run fail: it came after its task had ended, or from code that a module runs by
+ * An uncaught error that fails no task: it came after its task had ended, or from code that a task module runs by
  * itself. Examples are a rejected promise that nobody awaits, and an `error` event without a listener.
  */
 export interface LeftError extends Raised {

@@ -1,8 +1,9 @@
 /**
- * Decides who gets the calls that wait in the line of a thread: the thread, which claims them one by one, or the main
- * thread, which may take back all that are left. Both use the same memory, so a blocked thread need not answer.
+ * An atomic counter that decides who gets the unstarted calls in a task thread's batch: the thread, which claims them
+ * one by one, or the main thread, which may take back all that remain. It is in shared memory, so it works even while
+ * the thread is blocked.
  *
- * The memory holds the number of the next call that the thread may claim. Its very first call needs no claim.
+ * The counter is the number of the next call that the thread may claim. Its very first call needs no claim.
  */
 export class LineGate {
   readonly memory: SharedArrayBuffer;
@@ -18,13 +19,16 @@ export class LineGate {
     Atomics.store(this.#next, 0, BigInt(n));
   }
 
-  /** Whether the call belongs to the thread now. */
+  /** Claims a call for the thread. False if the main thread has taken it back. */
   claim(n: number): boolean {
     const wanted = BigInt(n);
     return Atomics.compareExchange(this.#next, 0, wanted, wanted + 1n) === wanted;
   }
 
-  /** Ends all claiming. Returns the number of the first call that was not claimed, or `Infinity` if it was closed. */
+  /**
+   * Ends all claiming. Returns the number of the first call that was not claimed, or `Infinity` if the gate was closed
+   * already.
+   */
   close(): number {
     return Number(Atomics.exchange(this.#next, 0, 0n)) || Infinity;
   }

@@ -1,3 +1,5 @@
+// Finds and imports the user's task modules, and builds the registry of their tasks. It also makes `import 'arpeggio'`
+// resolve to the API of the running worker.
 import { readdirSync, statSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { basename, delimiter, join, resolve } from 'node:path';
@@ -41,7 +43,7 @@ export async function loadTasks(path: string, leave: (error: LeftError) => void 
   return registryOf(modules);
 }
 
-/** Throws the errors of all modules together, so that nobody has to mend one to learn of the next. */
+/** Throws the errors of all modules together, so that nobody has to fix one to learn of the next. */
 function allOf<T>(loaded: readonly PromiseSettledResult<T>[]): readonly T[] {
   const errors = loaded.flatMap((each) => (each.status === 'rejected' ? [each.reason as Error] : []));
   const messages = new Set(errors.map(({ message }) => message));

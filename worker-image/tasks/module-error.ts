@@ -1,3 +1,4 @@
+// Explains why a user's task module could not be loaded: the file and line, the error, and advice.
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 

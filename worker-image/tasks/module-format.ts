@@ -1,7 +1,5 @@
-/**
- * Lets task modules use `import` and `export` in a package with `"type": "commonjs"`, which `npm init` writes and which
- * is usual where a compiler turns them into `require`. Node itself detects the syntax only where no type is given.
- */
+// Lets task modules use `import` and `export` in a package with `"type": "commonjs"`, which `npm init` writes and which
+// is common where a compiler turns them into `require`. Node itself detects the syntax only where no type is given.
 
 import { readFileSync } from 'node:fs';
 import { stripTypeScriptTypes, type LoadFnOutput } from 'node:module';

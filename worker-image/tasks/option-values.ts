@@ -1,10 +1,12 @@
+// Validators for the values of task options (booleans, names, seconds, counts). Each returns advice on what to write
+// instead of an invalid value.
 import { inspect } from 'node:util';
 import { parseDurationMs } from '#core/base/duration.ts';
 
-/** Says what to give instead of a value that cannot be used. Undefined if the value can be used. */
+/** Returns advice for an invalid value, or undefined for a valid one. */
 export type Check = (value: unknown) => string | undefined;
 
-/** Ten thousand days. Longer waits are mistakes, and their dates may be none that Celery can read. */
+/** Ten thousand days. Longer waits are mistakes, and Celery may be unable to read their dates. */
 export const mostSeconds = 10_000 * 86_400;
 
 export const boolean: Check = (value) => (typeof value === 'boolean' ? undefined : 'give true or false');
@@ -34,13 +36,13 @@ export function isBetween(value: unknown, least: number, most: number): boolean 
   return typeof value === 'number' && value >= least && value <= most;
 }
 
-/** What a duration such as `10m`, as a Workflow has them, is in seconds. */
+/** For a duration in a Workflow's notation, such as `10m`, returns a hint with its value in seconds. Otherwise ''. */
 export function inSeconds(value: unknown): string {
   const ms = typeof value === 'string' ? parseDurationMs(/^\d+$/.test(value) ? `${value}s` : value) : undefined;
   return ms === undefined ? '' : `: ${ms / 1_000}`;
 }
 
-/** A wrong value, for an error message. */
+/** Formats an invalid value for an error message. */
 export function shownValue(value: unknown): string {
   return inspect(value, { breakLength: Infinity, depth: 1, maxStringLength: 80, maxArrayLength: 5 });
 }

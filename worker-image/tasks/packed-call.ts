@@ -1,4 +1,5 @@
-// A call as it travels to a task thread. An array of values is cloned in half the time of an object with named fields.
+// Packs a task call into a flat array for `postMessage` to a task thread, and unpacks it there. An array is cloned in
+// half the time of an object with named fields.
 import type { TaskCall } from './call.ts';
 
 export type PackedCall = ReturnType<typeof packCall>;

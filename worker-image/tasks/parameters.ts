@@ -1,3 +1,5 @@
+// Finds the parameter names of a task's function by scanning its source text, so that Celery's keyword arguments can be
+// passed to the parameters of the same names.
 import type { TaskFunction } from './task.ts';
 import type { TaskOptions } from './task-options.ts';
 
@@ -8,8 +10,8 @@ export interface Parameter {
   readonly isOptional: boolean;
   readonly isRest: boolean;
   /**
-   * Whether the parameter may take an object of options. `Surely`: it is destructured as an object, is an object by
-   * default, or is a rest parameter. `Perhaps`: it is a plain name, which does not tell. `Never`: anything else.
+   * Whether the parameter may take an object of options. `Surely`: it is destructured as an object, defaults to an
+   * object, or is a rest parameter. `Perhaps`: it is a plain name, which says nothing. `Never`: anything else.
    */
   readonly takesOptions: 'Surely' | 'Perhaps' | 'Never';
 }

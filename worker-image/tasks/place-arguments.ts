@@ -1,12 +1,13 @@
+// Maps Celery's positional and keyword arguments onto the parameters of a JavaScript function.
 import type { Parameter } from './parameters.ts';
 
 type Named = Readonly<Record<string, unknown>>;
 
 /**
- * Puts named arguments at the positions of the parameters with the same names. Names without a parameter are passed
+ * Puts keyword arguments at the positions of the parameters with the same names. Names without a parameter are passed
  * together as one object, if the function takes an object of options. If it takes none, this throws TypeError, as
- * Python does. There is one exception: if all parameters are given by position, the named arguments follow as one more
- * argument, which the function does not notice. Stand-ins for tasks in tests need that.
+ * Python does. There is one exception: if all parameters are given by position, the keyword arguments follow as one
+ * more argument, which the function does not notice. Mocks of tasks in tests need that.
  */
 export function placeArguments(args: readonly unknown[], named: Named, parameters: readonly Parameter[]): unknown[] {
   const placed = [...args];

@@ -1,3 +1,5 @@
+// Resolves a task's arguments before its code starts: fetches the large values that they refer to, and creates async
+// iterators for lists that are streamed.
 import { binaryHeader } from '#core/celery/binary-value.ts';
 import { givenValuesHeader } from '#core/celery/large-value.ts';
 import { streamHeader } from '#core/celery/streamed-arguments.ts';
@@ -7,11 +9,11 @@ import { decodeValue } from './typed-value.ts';
 import type { AskForValues } from './value-question.ts';
 import { ValueReader } from './value-reader.ts';
 
-/** A call as it is within the thread that makes it. */
+/** A call with its resolved arguments, in the thread that runs it. */
 export interface PreparedCall extends TaskCall {
-  /** The arguments with their values, in place of the texts. */
+  /** The decoded arguments, which replace the JSON texts. */
   readonly given?: CallArguments | undefined;
-  /** Takes the bytes and typed arrays of the result, for a step with `binary`. */
+  /** Collects the bytes and typed arrays of the result, for a step with `binary`. */
   readonly tensors?: TensorWriter | undefined;
 }
 
@@ -22,7 +24,7 @@ export function needsPreparing({ request }: TaskCall): boolean {
   return request.headers[givenValuesHeader] !== undefined;
 }
 
-/** Reads the values that the arguments refer to. Throws `ValueUnavailable`. */
+/** Fetches the values that the arguments refer to. Throws `ValueUnavailable`. */
 export async function prepareCall(call: TaskCall, host: CallHost): Promise<PreparedCall & { given: CallArguments }> {
   const { [givenValuesHeader]: marked, [streamHeader]: places, [binaryHeader]: binary } = call.request.headers;
   const reader = new ValueReader(String((marked as readonly unknown[])[0]), host.askForValues ?? nobody);

@@ -1,12 +1,16 @@
+// Kills a task process together with all its descendants. On Linux they are found in `/proc` by parent, by session and
+// by an inherited environment variable.
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** The programs that a task process starts inherit this variable. So they are found even when their parents are gone. */
+/**
+ * The programs that a task process starts inherit this variable, so they are found even when their parents have exited.
+ */
 export const familyVariable = 'ARPEGGIO_TASK_PROCESS';
 
-/** A task process, which leads a session, and all that it has started. */
+/** A task process, which leads a session, and all its descendants. */
 export interface Family {
   readonly leader: number;
-  /** The value of `familyVariable`, which no other family has. */
+  /** The value of `familyVariable`, which is unique to this tree. */
   readonly mark: string;
 }
 
@@ -17,12 +21,12 @@ interface Listed {
   readonly startedAt: number;
 }
 
-/** A member may start another while it is looked for. */
+/** The scan is repeated, because a process may start another while it runs. */
 const MOST_ROUNDS = 10;
 
 /**
- * Kills a family, also if this process is its leader. A signal to the group would miss programs that have left it, as
- * browsers do under Puppeteer. Only Linux lists those; elsewhere the group is all that is known.
+ * Kills a process tree, even if this process is its leader. A signal to the process group would miss programs that have
+ * left it, as browsers do under Puppeteer. Only Linux lists those; elsewhere only the group is killed.
  */
 export function endFamily(family: Family): void {
   const killed = new Set([process.pid]);
@@ -73,6 +77,6 @@ function kill(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // It has ended by itself.
+    // It has already exited.
   }
 }

@@ -1,3 +1,5 @@
+// The task process's end of its connection to the worker (`worker-image/runtime/task-process.ts` is the other): framed
+// messages over pipes. It also makes sure that the process and its descendants die with the worker.
 import { ChildProcess } from 'node:child_process';
 import { writeSync } from 'node:fs';
 import { Socket } from 'node:net';
@@ -8,28 +10,27 @@ import { asTexts } from './thread-host.ts';
 import { processFiles, type FromTaskThread, type TaskSettings, type ToTaskThread } from './thread-message.ts';
 import type { WorkerLink } from './worker-link.ts';
 
-/** Beside this file, in the sources and in each bundle. */
+/** Next to this file, in the sources and in each bundle. */
 const lifelineUrl = new URL(
   import.meta.url.endsWith('.ts') ? './lifeline-thread.ts' : './lifeline-thread.mjs',
   import.meta.url,
 );
 
-/** Connects a task process with the worker that has started it (runtime/task-process.ts). */
 export function openProcessLink(): WorkerLink {
   const [mark, [settings]] = [process.env[familyVariable], process.argv.splice(2)];
   if (mark === undefined || settings === undefined)
     throw new Error('task-thread is started by the worker, not by itself');
   const family: Family = { leader: process.pid, mark };
-  // It must not load what the user has Node load first, such as the agent of a tracer.
+  // The watchdog thread must not load what the user has Node preload, such as the agent of a tracer.
   new Worker(lifelineUrl, { workerData: family, execArgv: [], env: {}, name: 'arpeggio-lifeline' }).unref();
   waitAtFullPipes();
   markDetached(mark);
-  // Unlike a thread, the process would end if it were only waiting for a module that never finishes loading.
+  // Unlike a thread, the process would exit if it were only waiting for a module that never finishes loading.
   const input = new Socket({ fd: processFiles.toProcess, writable: false });
   input.on('error', () => undefined).on('close', () => endFamily(family));
   return {
     ...(JSON.parse(settings) as TaskSettings),
-    // Written at once, so that the worker has all that was said before a crash.
+    // Written synchronously, so that the worker gets every message that was sent before a crash.
     tell(message) {
       const frame = safeFrameOf(message);
       try {
@@ -57,7 +58,7 @@ function writeAll(frame: Buffer): void {
     }
 }
 
-/** Some values can go to a thread but not to a process, such as a Blob. */
+/** Some values can be sent to a thread but not to a process, such as a Blob. */
 function safeFrameOf(message: FromTaskThread): Buffer {
   try {
     return frameOf(message);
@@ -72,7 +73,10 @@ interface SpawnRequest {
   readonly envPairs?: readonly string[];
 }
 
-/** After a crash of this process, nothing else would show that a detached program with its own `env` belongs to it. */
+/**
+ * Adds the marker variable to detached children that have their own `env`. After a crash of this process, nothing else
+ * would show that they belong to it.
+ */
 function markDetached(mark: string): void {
   const prototype = ChildProcess.prototype as unknown as { spawn: (request: SpawnRequest) => unknown };
   const { spawn } = prototype;
@@ -84,7 +88,10 @@ function markDetached(mark: string): void {
   };
 }
 
-/** Node makes stdout and stderr refuse what does not fit. Native code and child processes would lose that output. */
+/**
+ * Node makes stdout and stderr non-blocking. Native code and child processes would then lose output when a pipe is
+ * full.
+ */
 function waitAtFullPipes(): void {
   for (const stream of [process.stdout, process.stderr]) {
     const handle = Reflect.get(stream, '_handle') as { setBlocking?(isBlocking: boolean): void } | undefined;

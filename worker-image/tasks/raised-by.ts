@@ -1,3 +1,5 @@
+// Converts whatever a TypeScript task throws into an exception as Celery stores it, with a type, message, Python module
+// and traceback.
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { Raised } from '#core/execution/outcome.ts';
 import { isError } from './is-error.ts';
@@ -16,10 +18,7 @@ const modules: ReadonlyMap<string, string> = new Map([
   ['NoSuchField', 'arpeggio'],
 ]);
 
-/**
- * Describes a thrown value as Celery stores exceptions: with its class, its message, and the module of the task that
- * threw it.
- */
+/** `module` is that of the task that threw the value. */
 export function raisedBy(thrown: unknown, module: string): Raised {
   const type = typeOf(thrown);
   return {

@@ -1,3 +1,5 @@
+// Builds the worker's registry of tasks by name from the functions that the user's modules export, with the options
+// that `task()` gave them, and detects duplicate names.
 import { shownRetries } from './auto-retry.ts';
 import { functionsOf, type ExportedFunction, type TaskModule } from './exported-functions.ts';
 import { saidOf, type TaskFunction } from './task.ts';
@@ -16,7 +18,7 @@ export class DuplicateTask extends Error {
   override readonly name = 'DuplicateTask';
 }
 
-/** A task, and whether its author meant it to have this name. Where names are the same, such a task replaces others. */
+/** A task, and whether its author chose this name explicitly. Where names collide, such a task replaces the others. */
 interface Found {
   readonly task: RegisteredTask;
   readonly isMeant: boolean;

@@ -1,5 +1,7 @@
+// The error with which a task rejects its message, like Celery's `Reject`. It is part of the public task API.
+
 export interface RejectOptions {
-  /** Puts the message back, at the end of its queue, instead of failing the task. Default false. */
+  /** Requeues the message at the end of its queue, instead of failing the task. Default false. */
   readonly requeue?: boolean | undefined;
 }
 

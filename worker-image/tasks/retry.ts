@@ -1,3 +1,5 @@
+// The error with which a task requests a retry, like Celery's `Retry`, and the validation of its options. It is part of
+// the public task API.
 import { isError } from './is-error.ts';
 import { count, inSeconds, mostSeconds, shownValue } from './option-values.ts';
 
@@ -27,7 +29,7 @@ export class RetryRequest extends Error {
   }
 }
 
-/** Tasks in JavaScript may pass anything. A countdown below 0 is over, as in Celery. */
+/** Tasks in JavaScript may pass anything. A negative countdown has already elapsed, as in Celery. */
 function demandUsable({ countdown, maxRetries }: Readonly<Record<string, unknown>>): void {
   if (countdown !== undefined && !(Number(countdown) <= mostSeconds)) {
     throw new TypeError(
@@ -41,7 +43,7 @@ function demandUsable({ countdown, maxRetries }: Readonly<Record<string, unknown
 
 const names: ReadonlySet<string> = new Set(['countdown', 'error', 'maxRetries'] satisfies (keyof RetryOptions)[]);
 
-/** A sentence about options that `retry` does not know. Undefined if there are none. */
+/** A warning about options that `retry` does not know. Undefined if there are none. */
 export function unknownRetryOptions(options: RetryOptions): string | undefined {
   if (isError(options)) return 'retry got an error in place of its options, and ignores it; write retry({ error })';
   const unknown = Object.keys(options).filter((name) => !names.has(name));

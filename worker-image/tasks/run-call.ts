@@ -1,3 +1,5 @@
+// Executes one call in the thread or process that has the user's code: fetches any large values in its arguments, looks
+// the task up in the registry, and runs it.
 import type { CallHost, CallOutcome, TaskCall } from './call.ts';
 import { needsPreparing, prepareCall, type PreparedCall } from './prepare-call.ts';
 import { raisedBy } from './raised-by.ts';
@@ -24,7 +26,7 @@ async function runWithValues(registry: Registry, call: TaskCall, host: CallHost)
     return { kind: 'Failed', exception: raisedBy(error, 'arpeggio').exception, traceback: null };
   }
   const signal = host.signal();
-  // It was revoked while its values were read, or its message is another worker's by now.
+  // The task was revoked while its values were fetched, or its message belongs to another worker by now.
   if (signal.aborted) return { kind: 'Failed', ...raisedBy(signal.reason, 'arpeggio') };
   host.hasValues?.(prepared.given);
   const outcome = await runPrepared(registry, prepared, host);

@@ -1,3 +1,4 @@
+// Implements Celery's built-in tasks `celery.map` and `celery.starmap` for TypeScript tasks.
 import { arrayOf } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { celeryException } from '#core/celery/exception.ts';
@@ -10,7 +11,9 @@ import { runTask } from './run-task.ts';
 import { isFinal } from './stop-error.ts';
 import { decodeValue } from './typed-value.ts';
 
-/** How often a map pauses between two items, so that other work runs and a request to stop can arrive. */
+/**
+ * How often a map yields to the event loop between two items, so that other work runs and a request to stop can arrive.
+ */
 const TURN_MS = 10;
 
 export function isMap(task: string): boolean {
@@ -18,8 +21,8 @@ export function isMap(task: string): boolean {
 }
 
 /**
- * Runs `celery.map` and `celery.starmap`: calls a task for each item, one after the other. The first item that does not
- * succeed decides the outcome of the whole map. Each call sees the request of the map, with the name of the task.
+ * Calls a task for each item, one after the other. The first item that does not succeed decides the outcome of the
+ * whole map. Each call sees the request of the map, with the name of the task.
  */
 export async function runMap(registry: Registry, call: PreparedCall, host: CallHost): Promise<CallOutcome> {
   const decoded = decodeMapCall(call.kwargsText);

@@ -1,3 +1,5 @@
+// Calls a user's task function with its decoded arguments and context, and turns what it returns or throws into an
+// outcome: success, failure, retry, ignore or reject.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { celeryException, type CeleryException } from '#core/celery/exception.ts';
 import { withJournal } from '../logs/call-output.ts';
@@ -17,8 +19,7 @@ import type { TaskOptions } from './task-options.ts';
 import { decodeValue } from './typed-value.ts';
 
 /**
- * Calls a task's function. Never rejects: every error becomes an outcome, even one that is thrown outside the
- * function's promise while it runs.
+ * Never rejects: every error becomes an outcome, even one that is thrown outside the function's promise while it runs.
  */
 export async function runTask(task: RegisteredTask, call: PreparedCall, host: CallHost): Promise<CallOutcome> {
   const ended = Promise.withResolvers<unknown>();
@@ -43,7 +44,7 @@ export async function runTask(task: RegisteredTask, call: PreparedCall, host: Ca
         ? undefined
         : (text: string, stream?: PrintStream) => loggingHost().print?.(text, stream);
     const args = argumentsOf(task, call, context);
-    // The name of this function shows in stacks where the worker's own frames begin (own-frames.ts).
+    // The name of this function marks where the worker's own frames begin in a stack (`own-frames.ts`).
     const calledByWorker = (): unknown => Reflect.apply(task.call, task.holder, args);
     const returned = runWithin({ context, takeError, takePrint }, calledByWorker);
     Promise.resolve(returned).then(ended.resolve, ended.reject);

@@ -1,6 +1,8 @@
+// Lets the client (`arpeggio/client`) read the headers of the running task when that task sends other tasks.
+
 type FindHeaders = () => Readonly<Record<string, unknown>> | undefined;
 
-/** The client is bundled apart from the worker, so the two meet only at a global symbol. */
+/** The client is bundled separately from the worker, so the two can only share a global symbol. */
 const key = Symbol.for('arpeggio.runningTaskHeaders');
 const shared = globalThis as { [key]?: FindHeaders };
 

@@ -1,6 +1,8 @@
+// Lets the client (`arpeggio/client`) find the id of the running task when that task sends other tasks.
+
 type FindId = () => string | undefined;
 
-/** The client is bundled apart from the worker, so the two meet only at a global symbol. */
+/** The client is bundled separately from the worker, so the two can only share a global symbol. */
 const key = Symbol.for('arpeggio.runningTaskId');
 const shared = globalThis as { [key]?: FindId };
 

@@ -14,8 +14,8 @@ export interface SharedResult {
 }
 
 /**
- * It needs no lock. The thread writes the result of a call before it claims the next one at the `LineGate`, and the main
- * thread reads it only when it knows of that claim.
+ * No lock is needed. The thread writes the result of a call before it claims the next one at the `LineGate`, and the
+ * main thread reads it only when it knows of that claim.
  */
 export class SharedResults {
   readonly memory: SharedArrayBuffer;

@@ -1,4 +1,7 @@
-/** Why a running task should stop. This is the name of the reason of its signal. */
+// The errors with which a task's abort signal fires: a time limit, a revoke, or the loss of its message to another
+// worker.
+
+/** Why a running task should stop. It is the `name` of the signal's reason. */
 export type StopReason = 'SoftTimeLimitExceeded' | 'TimeLimitExceeded' | 'TaskRevoked' | 'MessageLost';
 
 const messages: Readonly<Record<StopReason, string>> = {
@@ -9,8 +12,8 @@ const messages: Readonly<Record<StopReason, string>> = {
 };
 
 /**
- * The reason of a task's `signal`. It has the same name in every thread. Its stack has no frames: they would be frames
- * of the worker, and would look like a place in the task's code.
+ * Builds the reason of a task's `signal`. It has the same name in every thread. Its stack has no frames: they would be
+ * the worker's, and would look like a location in the task's code.
  */
 export function stopError(reason: StopReason): Error {
   const message = messages[reason];

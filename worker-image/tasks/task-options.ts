@@ -1,10 +1,12 @@
+// The options that users pass to `task()`, and the subset of them that the worker's main thread needs.
+
 /** The class of an error, or its name. */
 // oxlint-disable-next-line typescript/no-explicit-any -- the constructor of an error may take anything
 export type ErrorKind = (abstract new (...args: any[]) => unknown) | string;
 
 /**
- * The options of `task`. Those that Celery has too do the same as there. Times are in seconds. Where the sender of a
- * message says something else, that counts.
+ * The options of `task`. Those that Celery also has behave the same way. Times are in seconds. An option that the
+ * sender of a message sets takes precedence.
  */
 export interface TaskOptions {
   /** The name on the wire. Default: the name under which the module exports the task. */
@@ -15,8 +17,8 @@ export interface TaskOptions {
    */
   readonly inline?: boolean | undefined;
   /**
-   * Run in a process instead of a thread. A crash of native code then fails only this task, and a time limit ends it with
-   * all that it has started. Default: as `ownProcess` of the WorkerPool says, and otherwise false.
+   * Run in a process instead of a thread. A crash of native code then fails only this task, and a time limit kills it
+   * with all its child processes. Default: `ownProcess` of the WorkerPool, and otherwise false.
    */
   readonly ownProcess?: boolean | undefined;
   /** Pass the context as the first argument, before the arguments of the call. */
@@ -31,9 +33,9 @@ export interface TaskOptions {
   readonly maxRetries?: number | null | undefined;
   /** Seconds until a retry, unless `retry` or `retryBackoff` says otherwise. Default 180. */
   readonly defaultRetryDelay?: number | undefined;
-  /** Errors after which the task is retried by itself. Subclasses count as well; `[Error]` means every error. */
+  /** Errors after which the task is retried automatically. Subclasses count as well; `[Error]` means every error. */
   readonly autoretryFor?: readonly ErrorKind[] | undefined;
-  /** Errors after which it is not, though `autoretryFor` names them. */
+  /** Errors after which the task is not retried, even if `autoretryFor` matches them. */
   readonly dontAutoretryFor?: readonly ErrorKind[] | undefined;
   /** Wait 1, 2, 4, 8, … seconds before the retries of `autoretryFor`; a number multiplies these. Default false. */
   readonly retryBackoff?: boolean | number | undefined;
@@ -41,13 +43,13 @@ export interface TaskOptions {
   readonly retryBackoffMax?: number | undefined;
   /** Wait a random part of the time that `retryBackoff` gives, so that not all retry at once. Default true. */
   readonly retryJitter?: boolean | undefined;
-  /** After this time the worker ends the task. */
+  /** The hard time limit: after this time the worker kills the task. */
   readonly timeLimit?: number | undefined;
   /** After this time the task's `signal` aborts, and the task can still end in any way. */
   readonly softTimeLimit?: number | undefined;
   /**
-   * How often the task may begin in each worker: `5/m`, `10/s`, `0.5/h`, or a number for so many a second. Tasks that
-   * have to wait take no other task's place.
+   * How often the task may start in each worker: `5/m`, `10/s`, `0.5/h`, or a number of starts per second. Tasks that
+   * have to wait occupy no slot.
    */
   readonly rateLimit?: string | number | undefined;
   /** Store neither results nor failures of the task. A Workflow needs its results, so there they are stored. */
@@ -57,7 +59,9 @@ export interface TaskOptions {
    * urgent. A step of a Workflow has the `priority` that the Workflow gives it.
    */
   readonly priority?: number | undefined;
-  /** When to store STARTED: true at once, false never. Default: the worker's setting. Without one, after a second. */
+  /**
+   * When to store STARTED: true immediately, false never. Default: the worker's setting. Without one, after a second.
+   */
   readonly trackStarted?: boolean | undefined;
 }
 
@@ -71,10 +75,10 @@ export interface TaskInfo {
   readonly trackStarted: boolean | undefined;
   readonly timeLimit?: number | undefined;
   readonly softTimeLimit?: number | undefined;
-  /** As `core/celery/rate-limit.ts` reads it. */
+  /** In the format of `core/celery/rate-limit.ts`. */
   readonly rateLimit?: string | undefined;
   readonly ignoreResult?: boolean | undefined;
   readonly priority?: number | undefined;
-  /** What `inspect registered` can show of its retries, by Celery's names and in Python's notation. */
+  /** The retry options that `inspect registered` can show, by Celery's names and in Python's notation. */
   readonly retries?: Readonly<Record<string, string>>;
 }

@@ -1,3 +1,5 @@
+// The script of a task thread or task process. It loads the user's task modules, then runs the batches of calls that
+// the worker sends, one call at a time, and reports their outcomes.
 import { parentPort } from 'node:worker_threads';
 import { errorText } from '#core/base/error-text.ts';
 import { hearPrints } from '../logs/hear-prints.ts';
@@ -13,13 +15,12 @@ import { traceContextFor } from './trace-context.ts';
 import { claimUncaught } from './uncaught.ts';
 import { openThreadLink } from './worker-link.ts';
 
-/** The program of a task thread, and of a task process. It runs one call at a time. */
 const worker = parentPort === null ? (await import('./process-link.ts')).openProcessLink() : openThreadLink(parentPort);
 const { tasksPath, tellsMemory, tell, gate, results } = worker;
 const withinTrace = traceContextFor(tasksPath);
 
 let current: { readonly n: number; readonly link: ThreadHost } | undefined;
-/** The call that an exit would lose. After a `Knock` the worker counts on this process before the call has arrived. */
+/** The call that an exit would lose. After a `Knock` the worker relies on this process before the call has arrived. */
 let atStake: TaskCall | 'Coming' | undefined;
 let wantsExit = false;
 
@@ -35,7 +36,7 @@ async function runLine(registry: Registry, first: number, calls: readonly Packed
     const [goesOn, tookMs] = [link.isAbandoned() || wantsExit, performance.now() - beganMs];
     const wantsNext = !goesOn && at + 1 < calls.length;
     const isShared = wantsNext && share(link, { n, outcome, tookMs });
-    // The claim comes first: when the main thread hears of this end, it knows whether the next call has begun.
+    // The claim comes first: when the main thread learns of this end, it knows whether the next call has started.
     const hasNext = wantsNext && gate?.claim(n + 1) === true;
     if (isShared && hasNext) continue;
     tell({ kind: 'Ended', n, outcome, goesOn, kibibytes: kibibytesInUse(), tookMs });
@@ -47,13 +48,15 @@ function kibibytesInUse(): number {
   return tellsMemory ? Math.round(worker.bytesInUse() / 1_024) : 0;
 }
 
-/** Leaves a plain result in shared memory. Returns false if the outcome needs a message. */
+/** Writes a plain result to shared memory. Returns false if the outcome needs a message. */
 function share(link: ThreadHost, { n, outcome, tookMs }: { n: number; outcome: CallOutcome; tookMs: number }): boolean {
   if (link.hasSentMessage() || outcome.kind !== 'Succeeded' || outcome.binary !== undefined) return false;
   return results?.write(n, outcome.resultText, tookMs) === true;
 }
 
-/** Code that an earlier call left running may have kept the thread so long that the line has gone to another one. */
+/**
+ * Code that an earlier call left running may have blocked the thread so long that the batch has gone to another one.
+ */
 function takeLine(registry: Registry, n: number, calls: readonly PackedCall[]): void {
   const isClaimed = n === 1 || gate === undefined;
   const isOurs = isClaimed || gate.claim(n);

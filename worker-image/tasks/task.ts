@@ -1,3 +1,5 @@
+// `task()`, the public function with which users give a task its options, like Celery's `@app.task`. The options are
+// attached to the function, where the registry finds them.
 import { isMainThread } from 'node:worker_threads';
 import { demandUsable } from './check-options.ts';
 import type { TaskOptions } from './task-options.ts';

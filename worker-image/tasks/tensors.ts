@@ -1,3 +1,5 @@
+// Binary results (`binary`): extracts the bytes and typed arrays of a task's result as tensors for the value store, and
+// turns stored tensors, including those from NumPy, back into JavaScript arrays.
 import { randomUUID } from 'node:crypto';
 import { types } from 'node:util';
 import { elements } from '#core/base/json-span.ts';
@@ -26,9 +28,12 @@ const typesByName = new Map<string, TensorType>(
   Object.entries(arrayNames).map(([type, name]) => [name, type as TensorType]),
 );
 
-/** Gathers the bytes and typed arrays of one result while it is encoded. */
+/** Collects the bytes and typed arrays of one result while it is encoded. */
 export class TensorWriter {
-  /** No value of a task has this key. It gives way to one that does not change the digest from run to run. */
+  /**
+   * A random key that no value of a task has. It is replaced later by a stable one, so that the digest is the same in
+   * every run.
+   */
   readonly #mark = randomUUID();
   readonly #tensors: Tensor[] = [];
 
@@ -43,7 +48,7 @@ export class TensorWriter {
     return { [this.#mark]: String(index), as: dtype === 'U8' ? holderOf(value, name) : undefined };
   }
 
-  /** What goes to the store, of a text with these placeholders. Undefined if there are none. */
+  /** Builds the object to store from a JSON text with these placeholders. Undefined if there are none. */
   resultOf(text: JsonText): BinaryResult | undefined {
     if (this.#tensors.length === 0) return undefined;
     const key = freeTensorKey(text);
@@ -64,7 +69,9 @@ function holderOf(value: object, name: string): string {
   return name === 'Uint8Array' ? 'bytes' : name;
 }
 
-/** The value in an object of the store, for a task. Throws `ValueUnavailable` for what JavaScript does not have. */
+/**
+ * Decodes an object of the value store for a task. Throws `ValueUnavailable` for types that JavaScript does not have.
+ */
 export function decodeStored(content: Uint8Array, decodeTensor = valueOf): unknown {
   if (!isBinaryValue(content)) return decodeValue(textOfStored(content));
   const { valueText, key, tensors } = decodeBinaryValue(content);
@@ -74,7 +81,7 @@ export function decodeStored(content: Uint8Array, decodeTensor = valueOf): unkno
   });
 }
 
-/** The JSON of an object of the store, as if its task had no `binary`: an array is a list. */
+/** Converts an object of the value store to JSON, as if its task had no `binary`: an array becomes a list. */
 export function textOfStored(content: Uint8Array): JsonText {
   if (isBinaryValue(content)) return encodeValue(decodeStored(content, shownValueOf));
   return Buffer.from(content.buffer, content.byteOffset, content.length).toString('utf8') as JsonText;
@@ -84,7 +91,7 @@ function shownValueOf(tensor: Tensor, { as, descr }: Placeholder): unknown {
   if (as === 'numpy') return `a NumPy array of the type ${JSON.stringify(descr)}`;
   if (as !== undefined) return tensor.data;
   if (tensor.dtype !== 'U8') return arrayOf(tensor);
-  // Rows of U8 would be taken for bytes.
+  // Rows of U8 would be mistaken for bytes.
   return arrayOf({ ...tensor, dtype: 'U16', data: new Uint8Array(Uint16Array.from(tensor.data).buffer) });
 }
 

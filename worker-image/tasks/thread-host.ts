@@ -1,3 +1,5 @@
+// The `CallHost` inside a task thread or process: turns a running task's logs, state updates and requests for values
+// into messages to the worker, and matches the replies.
 import type { CallHost } from './call.ts';
 import { stopError, type StopReason } from './stop-error.ts';
 import type { FromTaskThread } from './thread-message.ts';
@@ -14,7 +16,7 @@ export interface ThreadHost {
   /** The main thread has stored this state, or never will. */
   stored(state: number): void;
   answered(question: number, answer: ValueAnswer): void;
-  /** The call has ended. The main thread will not answer any more. */
+  /** The call has ended. The main thread will not reply any more. */
   end(): void;
 }
 
@@ -39,7 +41,7 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
       log(level, message, fields) {
         if (!hasEnded) tell({ kind: 'Log', n, level, message, fields: cloneable(fields) });
       },
-      // Late text is still printed, but under the number of no call, so that it stays out of the kept log.
+      // Late text is still printed, but with the call number 0, so that it stays out of the stored log.
       print: (text, stream) => tell({ kind: 'Printed', n: hasEnded ? 0 : n, text, stream }),
       signal() {
         if (controller === undefined) {
@@ -66,7 +68,7 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
   };
 }
 
-/** Numbers the questions of a call, and hands each its answer. */
+/** Numbers the requests of a call, and resolves each with its reply. */
 class OpenQuestions<Answer> {
   #open: Map<number, (answer: Answer) => void> | undefined;
   #count = 0;

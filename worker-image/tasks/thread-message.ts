@@ -1,3 +1,5 @@
+// The messages between the worker's main thread and a task thread or task process. Both run the same script
+// (`task-thread.ts`) with this protocol.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { CallOutcome, LogLevel, PrintStream } from './call.ts';
 import type { LeftError } from './left-error.ts';
@@ -6,14 +8,17 @@ import type { StopReason } from './stop-error.ts';
 import type { TaskInfo } from './task-options.ts';
 import type { ValueAnswer, ValueQuestion } from './value-question.ts';
 
-/** What a task thread or a task process is told at its start. Both run the same program, with these messages. */
+/** The settings that a task thread or process gets at its start. */
 export interface TaskSettings {
   readonly tasksPath: string;
-  /** Whether the thread tells how much memory it uses. */
+  /** Whether the thread reports how much memory it uses. */
   readonly tellsMemory: boolean;
 }
 
-/** The numbers of a task process's pipes beside stdout and stderr. Nothing is written to the lifeline. */
+/**
+ * The file descriptors of a task process's pipes in addition to stdout and stderr. Nothing is written to the lifeline:
+ * it only closes when the worker dies.
+ */
 export const processFiles = { toProcess: 3, fromProcess: 4, lifeline: 5 } as const;
 
 /** The `workerData` of a task thread. */
@@ -27,14 +32,14 @@ export interface TaskThreadData extends TaskSettings {
 }
 
 /**
- * `n` is the number of a call in its thread. It keeps code that still runs after its call from speaking for a later
- * call.
+ * `n` is the number of a call in its thread. It keeps code that still runs after its call from being attributed to a
+ * later call.
  */
 export type ToTaskThread =
-  /** Calls to run one after the other. `n` is the number of the first. */
+  /** A batch of calls to run one after the other. `n` is the number of the first. */
   | { readonly kind: 'Line'; readonly n: number; readonly calls: readonly PackedCall[] }
   | { readonly kind: 'Answer'; readonly n: number; readonly question: number; readonly answer: ValueAnswer }
-  /** Asks a process whether it can take a line, or is blocked. It answers `Here`. */
+  /** Probes whether a process can take a batch, or is blocked. It replies with `Here`. */
   | { readonly kind: 'Knock' }
   | { readonly kind: 'Abort'; readonly n: number; readonly reason: StopReason }
   | { readonly kind: 'Stored'; readonly n: number; readonly state: number };
@@ -43,9 +48,9 @@ export type FromTaskThread =
   | { readonly kind: 'Ready'; readonly tasks: readonly TaskInfo[] }
   | { readonly kind: 'Unusable'; readonly message: string }
   | { readonly kind: 'Here' }
-  /** It has claimed the first call of a line. */
+  /** The thread has claimed the first call of a batch. */
   | { readonly kind: 'Began'; readonly n: number }
-  /** It has found that the whole line was taken back. */
+  /** The thread has found that the whole batch was taken back. */
   | { readonly kind: 'Free' }
   | {
       readonly kind: 'Ended';
@@ -53,11 +58,11 @@ export type FromTaskThread =
       readonly outcome: CallOutcome;
       /** True if the call's code may still run, or other code wanted to exit. The thread must then run no other call. */
       readonly goesOn: boolean;
-      /** The memory of the thread's objects and buffers. 0 if it need not tell. */
+      /** The memory of the thread's objects and buffers. 0 unless `tellsMemory` is set. */
       readonly kibibytes: number;
       readonly tookMs: number;
     }
-  /** `question` is its number within the call. */
+  /** A request for a large value. `question` is its number within the call. */
   | { readonly kind: 'Question'; readonly n: number; readonly question: number; readonly asked: ValueQuestion }
   | { readonly kind: 'HasValues'; readonly n: number }
   /** An uncaught error of a call that has ended, or of a module. */

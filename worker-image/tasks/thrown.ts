@@ -1,11 +1,12 @@
+// Extracts the class name, base classes, message, root cause and traceback of a thrown value. It is usually an Error,
+// but JavaScript can throw anything.
 import { inspect } from 'node:util';
 import { cutText } from '#core/base/cut-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { isError } from './is-error.ts';
 
-/** These functions take any thrown value. It is usually an Error, but JavaScript can throw anything. */
 
-/** The class name of a thrown value. If an error has a `name` of its own, that counts. */
+/** The class name of a thrown value. An error's own `name` takes precedence. */
 export function typeOf(thrown: unknown): string {
   const [own = ''] = classesOf(thrown);
   const name = isError(thrown) && thrown.name !== 'Error' ? textOf(thrown.name) : own;
@@ -65,10 +66,10 @@ export function firstCause(thrown: unknown): unknown {
   return last === thrown ? undefined : last;
 }
 
-/** The most causes that are shown for one error. An AggregateError may contain thousands. */
+/** Maximum number of causes that are shown for one error. An AggregateError may contain thousands. */
 const mostCauses = 8;
 
-/** The stacks of an error and of its causes, in Python's order and with Python's words between them. */
+/** The stacks of an error and of its causes, in Python's order and with Python's separator lines between them. */
 export function tracebackOf(thrown: unknown, seen: ReadonlySet<unknown> = new Set()): string {
   const own = (isError(thrown) ? thrown.stack : undefined) ?? `${typeOf(thrown)}: ${messageOf(thrown)}`;
   const causes = causesOf(thrown).filter((cause) => !seen.has(cause) && cause !== thrown);

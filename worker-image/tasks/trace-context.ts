@@ -1,3 +1,5 @@
+// Runs a task's code in the OpenTelemetry context of its message, so that spans which the code creates become children
+// of the task's span, and it sees the sender's baggage.
 import { createRequire } from 'node:module';
 import type * as OpenTelemetry from '@opentelemetry/api';
 import { delimiter, join, resolve } from 'node:path';
@@ -10,8 +12,8 @@ type Api = typeof OpenTelemetry;
 export type WithinTrace = <T>(request: Pick<TaskRequest, 'headers'>, run: () => T) => T;
 
 /**
- * Spans that a task's own code makes become children of the task's span, and it sees the sender's baggage. Only the copy of `@opentelemetry/api` that the
- * task modules import will do: an API ignores what a newer one has set. Without it, there is nothing to tell.
+ * Uses the copy of `@opentelemetry/api` that the task modules import, because an API ignores what a newer one has set.
+ * If they have none, no context is needed.
  */
 export function traceContextFor(tasksPath: string): WithinTrace {
   let api: Api | undefined | 'NotLookedFor' = 'NotLookedFor';

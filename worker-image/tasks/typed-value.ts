@@ -1,3 +1,5 @@
+// Decodes a task's JSON arguments, including the typed values with which Celery's kombu library encodes dates, bytes,
+// decimals and UUIDs.
 import type { JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
 
@@ -27,7 +29,7 @@ function decodeTyped({ __type__: type, __value__: value }: Typed): unknown {
   }
 }
 
-/** Gives the value that an object stands for, or undefined if it stands for itself. */
+/** Returns the value that an object is a placeholder for, or undefined if it is an ordinary object. */
 type Revive = (object: Readonly<Record<string, unknown>>) => unknown;
 
 /** Decodes the text of an argument for a task, including typed values. */

@@ -1,13 +1,14 @@
+// Routes uncaught exceptions and unhandled rejections to the task or module whose code caused them, so that one task's
+// error cannot crash the others.
 import { errorTaker } from './context.ts';
 
 const events: ReadonlySet<unknown> = new Set(['uncaughtException', 'unhandledRejection']);
 let isClaimed = false;
 
 /**
- * From now on, every uncaught error of this thread goes to the task or module whose code it comes from, so that it
- * affects no other task. Errors that belong to neither go where they went before: to the listeners of the process, or
- * they end the thread. This replaces `process.emit`, because a listener would not be enough: a test runner has its own
- * listener, which would receive the error as well.
+ * Installs the routing for this thread. Errors that belong to no task or module go where they went before: to the
+ * listeners of the process, or they end the thread. This replaces `process.emit`, because a listener would not be
+ * enough: a test runner has its own listener, which would receive the error as well.
  */
 export function claimUncaught(): void {
   if (isClaimed) return;

@@ -1,10 +1,12 @@
+// The requests with which a call gets the large values that its arguments refer to. They go to the worker's main
+// thread, because only that has access to the value store and Redis.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { ValueReference } from '#core/celery/large-value.ts';
 
-/** What a call asks its worker for, to put values in the places of references. Only the worker reaches the stores. */
+/** A request for an object of the value store, or for results from the run's state. */
 export type ValueQuestion =
   | ({ readonly kind: 'Stored' } & ValueReference)
-  /** Texts that the run of the task keeps. */
+  /** Results that the task's run retains in Redis. */
   | { readonly kind: 'Kept'; readonly fields: readonly string[] };
 
 export type ValueAnswer =

@@ -1,3 +1,5 @@
+// Resolves the references in a task's arguments: fetches large values and the parts of long lists through the worker,
+// and substitutes them. A streamed list is fetched piece by piece, so it need not fit into memory.
 import type { JsonText } from '#core/base/json-text.ts';
 import { markKey, markReferences, rangeKey, urlKey } from '#core/celery/large-value.ts';
 import { fieldsOf, type KeptRange } from '#core/celery/list-parts.ts';
@@ -17,7 +19,7 @@ interface Reference {
   readonly of?: number;
   readonly [rangeKey]?: KeptRange['fields'];
   readonly flat?: boolean;
-  /** The keys that lead from the stored value to the one that is meant. */
+  /** The path of keys from the stored value to the part that is meant. */
   readonly field?: readonly string[];
 }
 
@@ -27,14 +29,14 @@ interface Part {
   readonly bytes: number;
 }
 
-/** Ranges with `from` take turns among a few results. */
+/** Ranges with `from` alternate among a few results, so that many are cached. */
 const rememberedRanges = 8;
 
-/** Puts values in the places of the references in decoded arguments. Its methods throw `ValueUnavailable`. */
+/** Its methods throw `ValueUnavailable`. */
 export class ValueReader {
   readonly #mark: string;
   readonly #ask: AskForValues;
-  /** The last used comes last. */
+  /** An LRU cache: the most recently used comes last. */
   readonly #remembered = new Map<string, readonly Part[]>();
 
   constructor(mark: string, ask: AskForValues) {
@@ -57,14 +59,14 @@ export class ValueReader {
     return items;
   }
 
-  /** A list becomes an iterator, which reads only a little ahead. Any other value is whole. */
+  /** A list becomes an async iterator, which reads only a little ahead. Any other value is resolved completely. */
   async streamed(given: unknown): Promise<unknown> {
     if (Array.isArray(given)) return this.#items(given, listReading.aheadBytes);
     const value = await this.whole(given);
     return isList(value) ? oneByOne(value) : value;
   }
 
-  /** Reads the parts in windows. An object that several parts of a window name is fetched and decoded once. */
+  /** Reads the parts in batches. An object that several parts of a batch refer to is fetched and decoded once. */
   async *#items(given: readonly unknown[], windowBytes: number): AsyncGenerator {
     let [window, bytes]: [unknown[], number] = [[], 0];
     for (const entry of given)
@@ -109,7 +111,7 @@ export class ValueReader {
     }));
   }
 
-  /** Lets go of each entry of the window when it is given. */
+  /** Releases each entry of the batch as it is yielded, so that it can be garbage-collected. */
   async *#itemsOfWindow(window: unknown[]): AsyncGenerator {
     const users = Map.groupBy(
       window.filter((entry) => this.#isReference(entry)),
@@ -123,7 +125,7 @@ export class ValueReader {
         yield await this.whole(entry);
         continue;
       }
-      // The objects come in the order in which they are first named.
+      // The objects arrive in the order of their first references.
       if (!ready.has(entry)) cut((await contents.next()).value as Uint8Array, users.get(entry[urlKey]) ?? [], ready);
       const items = ready.get(entry)?.reverse() ?? [];
       ready.delete(entry);
@@ -160,7 +162,7 @@ export class ValueReader {
   }
 }
 
-/** Takes from the end as many as may be fetched at once. */
+/** Takes from the end as many references as may be fetched concurrently. */
 function takeFew(references: Reference[]): readonly Reference[] {
   const fits = (few: readonly Reference[]): boolean =>
     few.reduce((sum, { bytes }) => sum + bytes, 0) <= listReading.aheadBytes;
@@ -169,7 +171,10 @@ function takeFew(references: Reference[]): readonly Reference[] {
   return references.splice(-count).reverse();
 }
 
-/** Notes the items that each reference to this object stands for. A task may change an item, so none is there twice. */
+/**
+ * Records the items that each reference to this object resolves to. A task may mutate an item, so one that occurs twice
+ * is copied.
+ */
 function cut(content: Uint8Array, references: readonly Reference[], ready: Map<Reference, unknown[]>): void {
   const value = decodeStored(content);
   const taken = new Set<number>();
@@ -194,7 +199,7 @@ function fieldOf(value: unknown, keys: readonly string[]): unknown {
   }, value);
 }
 
-/** A typed array is a list of numbers, as it is in JSON. Bytes are none. */
+/** A typed array counts as a list of numbers, as it is in JSON. Bytes do not. */
 function isList(value: unknown): value is ArrayLike<unknown> & Iterable<unknown> {
   if (Array.isArray(value)) return true;
   const isBytes = value instanceof Uint8Array || value instanceof Uint8ClampedArray || value instanceof DataView;

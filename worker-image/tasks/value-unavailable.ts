@@ -1,4 +1,7 @@
-/** A value in the arguments of a task cannot be had from the value store, or cannot be given to the task. */
+/**
+ * A large value that a task's arguments refer to cannot be fetched from the value store, or cannot be passed to the
+ * task.
+ */
 export class ValueUnavailable extends Error {
   override readonly name = 'ValueUnavailable';
 }

@@ -1,3 +1,5 @@
+// The interface through which a task thread or task process talks to its worker, and its implementation for threads.
+// `process-link.ts` implements it for processes.
 import { getHeapStatistics } from 'node:v8';
 import { workerData, type MessagePort } from 'node:worker_threads';
 import { PrintBacklog } from '../logs/print-backlog.ts';
@@ -5,7 +7,6 @@ import { LineGate } from './line-gate.ts';
 import { SharedResults } from './shared-results.ts';
 import type { FromTaskThread, TaskSettings, TaskThreadData, ToTaskThread } from './thread-message.ts';
 
-/** How a task thread or a task process reaches its worker. */
 export interface WorkerLink extends TaskSettings {
   readonly tell: (message: FromTaskThread) => void;
   listen(hear: (message: ToTaskThread) => void): void;
@@ -29,7 +30,7 @@ export function openThreadLink(port: MessagePort): WorkerLink {
       port.postMessage(message);
     },
     listen: (hear) => void port.on('message', hear),
-    // Native libraries may use more, which belongs to the whole process.
+    // Native libraries may use more, which can only be measured for the whole process.
     bytesInUse() {
       const { total_heap_size: heap, external_memory: buffers } = getHeapStatistics();
       return heap + buffers;

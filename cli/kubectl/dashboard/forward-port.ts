@@ -1,3 +1,4 @@
+// Runs `kubectl port-forward` to the dashboard's Service, for `kubectl arpeggio dashboard`.
 import { spawn } from 'node:child_process';
 import type { ObjectName } from '#io/kube/object.ts';
 import { Unusable } from '../../exit-code.ts';
@@ -5,9 +6,9 @@ import type { Call } from '../call.ts';
 import { elsewhereHint } from '../installed-place.ts';
 
 export interface ForwardedPort {
-  /** On this machine. */
+  /** The local port. */
   readonly port: number;
-  /** Resolves with the reason when the connection ends by itself. */
+  /** Resolves to kubectl's last error output when it exits. */
   readonly ended: Promise<string>;
   stop(): void;
 }
@@ -23,10 +24,13 @@ function refusalText({ namespace, name }: ObjectName, said: string): string {
   ].join('; ');
 }
 
-/** Lets kubectl forward a free port to the port `http` of a Service. kubectl is there, for it has called this program. */
+/**
+ * Forwards a free local port to the `http` port of a Service. kubectl is normally installed, since it has launched this
+ * plugin.
+ */
 export function forwardPort(call: Call, { namespace, name }: ObjectName): Promise<ForwardedPort> {
   const args = ['port-forward', '-n', namespace, `service/${name}`, ':http', '--address=127.0.0.1'];
-  // kubectl runs the login helper again, which may ask the user something before the port is open.
+  // kubectl runs the credential plugin again, which may prompt the user before the port is open.
   const child = spawn('kubectl', [...args, ...call.cluster.kubectlArguments], { stdio: ['inherit', 'pipe', 'pipe'] });
   let said = '';
   let isOpen = false;
@@ -35,7 +39,7 @@ export function forwardPort(call: Call, { namespace, name }: ObjectName): Promis
     if (!isOpen) call.terminal.err(chunk.toString());
   });
   return new Promise((resolve, reject) => {
-    // At its exit, its last words may not have been read yet.
+    // Waits for `close`, because at `exit` the end of stderr may not have been read yet.
     const ended = new Promise<string>((tell) => child.once('close', () => tell(said)));
     child.once('error', () => reject(new Unusable('kubectl is not in the PATH; the dashboard is reached through it')));
     void ended.then(() => reject(new Unusable(refusalText({ namespace, name }, said))));

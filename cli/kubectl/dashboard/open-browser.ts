@@ -1,3 +1,4 @@
+// Opens the dashboard in the user's browser without exposing the sign-in token in the process list.
 import type { ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -12,8 +13,9 @@ const commands: Readonly<Partial<Record<NodeJS.Platform, readonly string[]>>> = 
 const patienceMs = 10_000;
 
 /**
- * Opens an address in the user's browser, and resolves to whether the browser came. Other users of this machine see the
- * arguments of programs, and the address holds a token. So the browser is given another address, which works once.
+ * Opens a URL in the user's browser, and resolves to whether the browser requested it in time. The URL contains a
+ * token, and other users of this machine can see process arguments. So the browser gets a one-time local URL that
+ * redirects to it.
  */
 export async function openBrowser(
   address: string,

@@ -1,3 +1,5 @@
+// The `kubectl arpeggio dashboard` command: forwards a local port to the dashboard's Service, and opens it in a
+// browser, signed in with the user's token.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { listObjects } from '#io/kube/list.ts';
@@ -13,13 +15,13 @@ import { forwardPort } from './forward-port.ts';
 
 const services: Resource = { group: '', version: 'v1', plural: 'services', kind: 'Service' };
 const accounts: Resource = { group: '', version: 'v1', plural: 'serviceaccounts', kind: 'ServiceAccount' };
-/** The chart gives them to the Service of the dashboard. */
+/** The labels that the Helm chart gives to the dashboard's Service. */
 export const dashboardLabels = 'app.kubernetes.io/name=arpeggio,app.kubernetes.io/component=dashboard';
-/** For those who may not list Services. */
+/** The Service name that is assumed if the user may not list Services. */
 const usualName = 'arpeggio-dashboard';
 const tokenSeconds = 3_600;
 
-/** `dashboard`: forwards a port to the dashboard, and opens it in a browser with the caller signed in. Ends with Ctrl-C. */
+/** Runs until Ctrl-C. */
 export async function openDashboard(call: Call): Promise<number> {
   const { terminal, signal } = call;
   const token = await tokenOf(call);
@@ -39,7 +41,7 @@ export async function openDashboard(call: Call): Promise<number> {
   return outcomes.Succeeded;
 }
 
-/** A browser can show a token and no certificate. */
+/** Returns a bearer token, because the browser cannot sign in with a client certificate. */
 async function tokenOf(call: Call): Promise<string> {
   const account = textOption(call, 'serviceaccount');
   if (account !== undefined) return accountToken(call, account);
@@ -69,7 +71,7 @@ async function accountToken({ cluster }: Call, name: string): Promise<string> {
   }
 }
 
-/** Whatever answers there gets the caller's token. */
+/** Finds the dashboard's Service. Whichever Service is returned receives the user's token. */
 async function findDashboard(call: Call): Promise<ObjectName> {
   const { cluster, signal } = call;
   const { namespace } = await installedPlace(call);

@@ -1,3 +1,5 @@
+// The installation checks of `kubectl arpeggio doctor`: the API server responds, the CRDs exist, an operator pod is
+// ready, the data API responds, and the user has the necessary permissions.
 import { dataApiGroupVersion, dataApiRegistration } from '#core/resources/queue-contents/data-api-group.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
@@ -55,7 +57,7 @@ export async function operatorRuns(call: Call): Promise<Checked> {
   return { state: 'Bad', sentence: `none of ${objects.length} pods is ready`, command };
 }
 
-/** Without it, dead letters, results and the single tasks of a run are not shown. */
+/** Without the data API, dead letters, results and the individual tasks of a run cannot be shown. */
 export async function dataApiAnswers({ cluster }: Call): Promise<Checked> {
   try {
     await cluster.client.call({ method: 'GET', path: `/apis/${dataApiGroupVersion}` });

@@ -1,3 +1,5 @@
+// Part of `kubectl arpeggio doctor`: reports tasks whose process or pod died in the last day, and tasks that failed in
+// the last hour.
 import type { TaskFailure } from '#core/attempts/show/show-failure.ts';
 import { causeIn, deathTypes } from '#core/deaths/death-cause.ts';
 import { ageText } from '#core/queue-contents/table.ts';
@@ -17,7 +19,7 @@ interface View {
 const hourMs = 3_600_000;
 const mostNamed = 5;
 
-/** The tasks that died within the last day, or failed within the last hour. No object says so once the pod is gone. */
+/** Reads the failures from the data API, because no Kubernetes object records a death once the pod is deleted. */
 export async function deathFindings(call: Call): Promise<readonly Finding[]> {
   const isEverywhere = isSet(call, 'allNamespaces');
   const where = isEverywhere ? {} : { namespace: call.cluster.namespace };
@@ -27,13 +29,13 @@ export async function deathFindings(call: Call): Promise<readonly Finding[]> {
     const view = { isEverywhere, nowMs: Date.now() };
     return [...findingsOfDeaths(objects, view), ...findingsOfErrors(objects, view)];
   } catch (error) {
-    // The checks of the data API and of the caller's rights speak of that.
+    // The checks of the data API and of the user's permissions report this error.
     if (isKubeError(error)) return [];
     throw error;
   }
 }
 
-/** One for each task and cause, with its latest error. */
+/** Returns one finding for each task and cause of death, with the latest error. */
 function findingsOfDeaths(failures: readonly TaskFailure[], { isEverywhere, nowMs }: View): readonly Finding[] {
   const deaths = failures
     .filter(({ errorType }) => deathTypes.has(errorType))
@@ -50,7 +52,10 @@ function findingsOfDeaths(failures: readonly TaskFailure[], { isEverywhere, nowM
   );
 }
 
-/** One for each namespace, since a busy one always has some. An attempt that was retried does not count. */
+/**
+ * Returns one finding for each namespace, since a busy one always has some failures. Attempts that were retried do not
+ * count.
+ */
 function findingsOfErrors(failures: readonly TaskFailure[], { isEverywhere, nowMs }: View): readonly Finding[] {
   const isRecent = ({ state, endTime }: TaskFailure['examples'][number]): boolean =>
     state === 'Failed' && nowMs - Date.parse(endTime) < hourMs;

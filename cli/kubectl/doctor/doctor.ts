@@ -1,3 +1,5 @@
+// The `kubectl arpeggio doctor` command: checks the installation, the user's permissions and the health of Arpeggio's
+// objects, and prints each finding with a command to try.
 import { plainLine } from '#core/base/plain-text.ts';
 import type { Call } from '../call.ts';
 import { outcomes } from '../outcome.ts';
@@ -13,7 +15,7 @@ import { strayFindings } from './stray-findings.ts';
 const marks = { Good: '✔', Bad: '✘', Unknown: '?', Note: '!' } as const;
 const colours = { Good: 'green', Bad: 'red', Unknown: 'yellow', Note: 'yellow' } as const;
 
-/** `doctor`: whether Arpeggio works here, and for this caller. The exit code is 1 if something is wrong. */
+/** The exit code is 1 if any finding is `Bad`. */
 export async function examine(call: Call): Promise<number> {
   const findings: Finding[] = [await attempt('API server', () => serverAnswers(call))];
   if (findings[0]?.state === 'Good') {

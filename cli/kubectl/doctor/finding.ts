@@ -1,12 +1,16 @@
+// One result of `kubectl arpeggio doctor`: what was checked, its state, an explanation and a suggested command. `-o
+// json` prints these fields.
 import { errorText } from '#core/base/error-text.ts';
 import type { Why } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 
 export interface Finding extends Why {
   readonly about: string;
-  /** Unknown: the caller may not see it, or a server does not report it. Note: it is worth knowing, and nothing is broken. */
+  /**
+   * `Unknown`: the user may not read it, or a server does not report it. `Note`: worth knowing, but nothing is broken.
+   */
   readonly state: 'Good' | 'Bad' | 'Unknown' | 'Note';
-  /** The other objects that suffer from the same cause. */
+  /** The other objects that the same cause affects. */
   readonly affects?: readonly string[];
 }
 

@@ -1,3 +1,5 @@
+// Part of `kubectl arpeggio doctor`: explains why tasks wait in keyed queues, which are TaskQueues with `perKey` or
+// `unique`.
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { keyHold } from '#core/why/key-waits.ts';
 import { busiestText, keyNotes } from '#core/why/why-keys.ts';
@@ -9,7 +11,7 @@ import { readKeys, type QueueKeys } from '../fleet/read-keys.ts';
 import { kinds, listAll } from '../objects.ts';
 import type { Finding } from './finding.ts';
 
-/** What tasks wait for in queues with `perKey` or `unique`. A limit that holds is what its author wanted. */
+/** A limit that holds tasks back is reported as `Good`, because it works as configured. */
 export async function keyFindings(call: Call): Promise<readonly Finding[]> {
   const findings: Finding[] = [];
   const queues = (await listAll<Queue>(call, kinds.queue).catch(unlessRefused)) ?? [];
@@ -32,7 +34,7 @@ function held(queue: Queue, keys: QueueKeys | undefined): readonly Why[] {
   return [behind(tasksWait(parked - startable), { ...hold, sentence })];
 }
 
-/** The checks of the objects, of the data API and of the caller's rights speak of that. */
+/** Ignores API errors, which the checks of the objects, the data API and the user's permissions report. */
 function unlessRefused(error: unknown): undefined {
   if (!isKubeError(error)) throw error;
   return undefined;

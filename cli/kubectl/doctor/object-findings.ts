@@ -1,3 +1,5 @@
+// Part of `kubectl arpeggio doctor`: lists TaskQueues, WorkerPools, CronWorkflows, WorkflowTemplates and Workflows, and
+// reports their problems, grouped by root cause.
 import type { ResourceKind } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -24,10 +26,10 @@ const words: Readonly<Record<ResourceKind, Kind>> = {
   WorkflowTemplate: 'template',
 };
 
-/** Undefined if the list could not be read. */
+/** Returns undefined if the list could not be read. */
 type ByNamespace<T> = (namespace: string) => readonly T[] | undefined;
 
-/** What is wrong with the objects that the call is about, one finding for each cause. */
+/** Returns one finding for each cause, in the selected namespace or in all. */
 export async function objectFindings(call: Call): Promise<readonly Finding[]> {
   const unread: Finding[] = [];
   const namespaces = new Set<string>();
@@ -37,7 +39,7 @@ export async function objectFindings(call: Call): Promise<readonly Finding[]> {
       for (const namespace of grouped.keys()) namespaces.add(namespace);
       return (namespace) => grouped.get(namespace) ?? [];
     } catch (error) {
-      // That Arpeggio is not installed has been said.
+      // Another check already reports that Arpeggio is not installed.
       if (!isKubeError(error, 'NotFound')) unread.push(unanswered(`${kind}s`, error));
       return () => undefined;
     }
@@ -60,7 +62,7 @@ export async function objectFindings(call: Call): Promise<readonly Finding[]> {
   return [...unread.toSorted((a, b) => a.about.localeCompare(b.about)), ...found];
 }
 
-/** The connections for which no warning comes before their Redis is full. */
+/** Reports connections whose Redis memory limit is unknown, so that there will be no warning before Redis is full. */
 function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, place: string): readonly Finding[] {
   return [...Map.groupBy(queues ?? [], ({ spec }) => spec.connection)].flatMap(([connection, own]): Finding[] => {
     const [memory] = own.flatMap((queue) => conditionOf(queue, 'RedisMemoryAvailable') ?? []);
@@ -69,7 +71,7 @@ function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, place: st
   });
 }
 
-/** Nothing unless the run has failed, and nobody has asked to run it again. */
+/** Empty unless the run has failed and no retry was requested. */
 function failureOf(workflow: Workflow): readonly RunOutcome[] {
   const { metadata, status: { state = '', finishedAt } = {} } = workflow;
   if (!hasFailed({ state }) || !hasEnded(workflow)) return [];
@@ -80,7 +82,7 @@ function failureOf(workflow: Workflow): readonly RunOutcome[] {
 
 const mostFailures = 10;
 
-/** Many failures, each with an error of its own, must not push what is broken off the screen. */
+/** Truncates the list of failed runs, so that many distinct errors do not push broken objects off the screen. */
 function fewFailures(all: readonly Found[]): readonly Found[] {
   const [first, ...others] = all
     .filter(({ kind, level }) => kind === 'Workflow' && level === 'Warning')
@@ -96,7 +98,7 @@ function fewFailures(all: readonly Found[]): readonly Found[] {
 
 function findingOf(found: Found, place: string): Finding {
   const { why, level, sufferers } = found;
-  // What else holds up a run is a finding of its own.
+  // The other causes that block a run are separate findings.
   const { others: _, ...own } = why;
   const state = why.cause === 'MaxRunning' ? 'Good' : level === undefined ? 'Bad' : 'Note';
   return {

@@ -1,3 +1,5 @@
+// Part of `kubectl arpeggio doctor`: reports stray queues, which are queues in the broker that have waiting tasks but
+// no TaskQueue.
 import { strayLabel, type Backlog } from '#core/queue-contents/show-backlog.ts';
 import { whyStray } from '#core/why/why-stray.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -7,7 +9,7 @@ import { isSet, type Call } from '../call.ts';
 import { backlogs as resource } from '../fleet/read-keys.ts';
 import type { Finding } from './finding.ts';
 
-/** The queues in which tasks wait and that have no TaskQueue. Only notes, since an app's own workers may serve them. */
+/** The findings are informational, because workers outside Arpeggio may consume these queues. */
 export async function strayFindings(call: Call): Promise<readonly Finding[]> {
   const isEverywhere = isSet(call, 'allNamespaces');
   const scope = { resource, ...(isEverywhere ? {} : { namespace: call.cluster.namespace }), labelSelector: strayLabel };
@@ -18,7 +20,7 @@ export async function strayFindings(call: Call): Promise<readonly Finding[]> {
       return stray === undefined ? [] : [{ about, state: 'Note', ...whyStray(queueName, stray, namespace) }];
     });
   } catch (error) {
-    // The checks of the data API and of the caller's rights speak of that.
+    // The checks of the data API and of the user's permissions report this error.
     if (isKubeError(error)) return [];
     throw error;
   }

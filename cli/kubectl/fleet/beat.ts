@@ -12,7 +12,10 @@ import { printTable, type Column } from '../table.ts';
 type Pool = WorkerPool & KubeObject;
 type Row = BeatEntry & { readonly pool: Pool };
 
-/** `beat`: each entry that the beats of pools send, with its last and next run and what was missed. */
+/**
+ * The `kubectl arpeggio beat` command: lists the Celery beat entries of WorkerPools, with their last, next and missed
+ * runs.
+ */
 export async function showBeat(call: Call): Promise<number> {
   const pools = await poolsOf(call);
   if (printObjects(call, kinds.pool, { objects: pools, isOne: call.words.length === 1 })) return outcomes.Succeeded;

@@ -1,3 +1,5 @@
+// The `kubectl arpeggio cache list|clear` command: lists or deletes the cached results of tasks with `cache`, through
+// the data API.
 import { counted } from '#core/why/why.ts';
 import type { CacheEntryFields } from '#core/resources/queue-contents/cache-entry.ts';
 import { listObjects } from '#io/kube/list.ts';
@@ -17,10 +19,9 @@ type Entry = CacheEntryFields & KubeObject;
 
 const resource = dataResources.cacheEntries;
 
-/** Options that choose entries by the field of the same name. */
+/** The options that filter entries by the field of the same name. */
 const choosing = ['task', 'workflow'] as const;
 
-/** `cache list|clear`: the results that tasks with `cache` have left. */
 export async function handleCache(call: Call): Promise<number> {
   const [action = 'list'] = call.words;
   if (action !== 'list' && action !== 'clear')
@@ -29,7 +30,7 @@ export async function handleCache(call: Call): Promise<number> {
   return outcomes.Succeeded;
 }
 
-/** Empty if the call chooses nothing. */
+/** Empty if no filter was given. */
 function fieldSelectorOf(call: Call): string {
   const terms = choosing.flatMap((field) => {
     const value = textOption(call, field);

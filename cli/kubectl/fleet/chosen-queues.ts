@@ -6,7 +6,7 @@ import { findObject, kinds, listAll } from '../objects.ts';
 
 export type Queue = TaskQueue & KubeObject;
 
-/** The TaskQueues that a call names, or all. */
+/** Reads the TaskQueues that are named on the command line of `kubectl arpeggio`, or all of them if none is named. */
 export async function chosenQueues(call: Call): Promise<readonly Queue[]> {
   if (call.words.length === 0) return listAll<Queue>(call, kinds.queue);
   if (isSet(call, 'allNamespaces')) throw new Unusable('give names of queues or -A, not both');

@@ -1,3 +1,5 @@
+// The `kubectl arpeggio dead list|send|drop` command: lists, resends or deletes dead letters through the data API. A
+// dead letter is a message that no worker could handle, or the message of a failed task.
 import { plainLine } from '#core/base/plain-text.ts';
 import type { DeadLetterFields } from '#core/resources/queue-contents/dead-letter.ts';
 import { isKubeError, KubeError } from '#io/kube/kube-error.ts';
@@ -16,10 +18,9 @@ import { withNamespace } from './show-fleet.ts';
 
 type DeadLetter = DeadLetterFields & KubeObject;
 
-/** Options that choose letters by the field of the same name. */
+/** The options that filter dead letters by the field of the same name. */
 const choosing = ['task', 'taskId', 'reason'] as const;
 
-/** `dead list|send|drop`: messages that no worker could handle, and those of failed tasks. */
 export async function handleDead(call: Call): Promise<number> {
   const [action = 'list', ...names] = call.words;
   switch (action) {
@@ -81,7 +82,7 @@ interface Action {
 }
 type Named = { readonly namespace: string; readonly name: string };
 
-/** One that is refused does not keep the others from it. */
+/** Applies an action to each selected dead letter. If one is rejected, the others are still processed. */
 async function eachChosen(call: Call, names: readonly string[], { done, act }: Action): Promise<number> {
   const chosen = await chosenBy(call, names);
   if (chosen.length === 0) call.terminal.err('there are no such dead letters\n');
@@ -92,7 +93,7 @@ async function eachChosen(call: Call, names: readonly string[], { done, act }: A
       call.terminal.out(`${letter.name} ${done}\n`);
     } catch (error) {
       if (!isKubeError(error) || error.code === 'Forbidden' || error.code === 'Unreachable') throw error;
-      // Somebody else was faster, or the queue has let go of it.
+      // Another client has removed the dead letter, or the queue has discarded it.
       if (error.code === 'NotFound' && names.length === 0) continue;
       refused += 1;
       call.terminal.err(`${letter.name}: ${plainLine(error.message.replace(/^[A-Z]+ \S+: (\d+ )?/, ''))}\n`);
@@ -101,7 +102,7 @@ async function eachChosen(call: Call, names: readonly string[], { done, act }: A
   return refused === 0 ? outcomes.Succeeded : outcomes.Failed;
 }
 
-/** Those that the call names, or all that its options choose. */
+/** Returns the dead letters named on the command line, or all that match the filter options. */
 async function chosenBy(call: Call, names: readonly string[]): Promise<readonly Named[]> {
   const { namespace } = call.cluster;
   if (isSet(call, 'allNamespaces')) throw new Unusable('-A is only for dead list; name one namespace with -n');

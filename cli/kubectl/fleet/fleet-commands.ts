@@ -1,7 +1,10 @@
 import { installedIn, output } from '../shared-flags.ts';
 import type { Subcommand } from '../subcommand.ts';
 
-/** The commands about queues, pools and the installation. */
+/**
+ * Declares the subcommands of `kubectl arpeggio` for queues, pools and the installation, with their help. Each
+ * implementation is loaded on demand.
+ */
 export const fleetCommands: readonly Subcommand[] = [
   {
     usage: 'queues [names...]',

@@ -1,3 +1,5 @@
+// The `kubectl arpeggio keys` command: shows the busiest keys of TaskQueues with `perKey`, and how many calls `unique`
+// has deduplicated.
 import { plainLine } from '#core/base/plain-text.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-words.ts';
@@ -12,7 +14,7 @@ import { printTable, type Column } from '../table.ts';
 import { chosenQueues } from './chosen-queues.ts';
 import { keyBacklogs, readKeys, type QueueKeys } from './read-keys.ts';
 
-// A long key stands last, so that it pushes no number aside.
+// The key is the last column, so that a long key does not displace the numbers.
 const columns: readonly Column<BusyKey>[] = [
   { title: 'WAITING', of: ({ waiting }) => waiting },
   { title: 'RUNNING', of: ({ running }) => running },
@@ -20,7 +22,6 @@ const columns: readonly Column<BusyKey>[] = [
   { title: 'KEY', of: keyCell },
 ];
 
-/** `keys`: the busiest keys and the merged calls of queues with `perKey` or `unique`. */
 export async function showKeys(call: Call): Promise<number> {
   const { terminal, words } = call;
   const shown: (readonly [TaskQueue, QueueKeys])[] = [];

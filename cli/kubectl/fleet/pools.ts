@@ -7,7 +7,10 @@ import type { Call } from '../call.ts';
 import type { Column } from '../table.ts';
 import { showFleet } from './show-fleet.ts';
 
-/** `pools`: how many pods there are and may be, how busy they are, and why. */
+/**
+ * The `kubectl arpeggio pools` command: prints a table of WorkerPools with their ready and maximum pods, their busy
+ * slots, and the reason for their state.
+ */
 export async function showPools(call: Call): Promise<number> {
   return showFleet<WorkerPool & KubeObject>(call, 'pool', poolColumns);
 }

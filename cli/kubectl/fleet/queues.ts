@@ -8,7 +8,9 @@ import type { Call } from '../call.ts';
 import type { Column } from '../table.ts';
 import { showFleet } from './show-fleet.ts';
 
-/** `queues`: how much waits, for how long, and why. */
+/**
+ * The `kubectl arpeggio queues` command: prints a table of TaskQueues with how many tasks wait, for how long, and why.
+ */
 export async function showQueues(call: Call): Promise<number> {
   return showFleet<TaskQueue & KubeObject>(call, 'queue', queueColumns);
 }
@@ -34,7 +36,7 @@ export function queueColumns(
   ];
 }
 
-/** Unknown if one part is. */
+/** Adds two optional counts. Undefined only if both are. */
 function sum(one: number | undefined, other: number | undefined): number | undefined {
   return one === undefined || other === undefined ? (one ?? other) : one + other;
 }

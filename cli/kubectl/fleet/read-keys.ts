@@ -1,3 +1,4 @@
+// Reads the per-key statistics of a keyed TaskQueue from the data API, for `kubectl arpeggio keys` and `doctor`.
 import type { Backlog, KeyBacklog } from '#core/queue-contents/show-backlog.ts';
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -10,7 +11,10 @@ export const keyBacklogs = { ...backlogs, plural: 'keybacklogs', kind: 'KeyBackl
 
 export type QueueKeys = (Backlog | KeyBacklog) & KubeObject;
 
-/** The busiest keys of a TaskQueue. Whoever may not see arguments gets its Backlog, which counts them without names. */
+/**
+ * Reads the busiest keys of a TaskQueue. Keys are task arguments, so a user who may not read arguments gets the Backlog
+ * instead, which has the counts without the keys.
+ */
 export async function readKeys(
   { cluster: { client } }: Call,
   { namespace, name }: { readonly namespace: string; readonly name: string },

@@ -1,3 +1,5 @@
+// The shared part of the listing commands of `kubectl arpeggio`, such as `queues` and `pools`: fetches the objects, and
+// prints them as a table or in the format of `-o`.
 import type { Surroundings } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Resource } from '#io/kube/resource.ts';
@@ -9,7 +11,7 @@ import { printTable, type Column } from '../table.ts';
 
 type Columns<T> = (aroundIn: (namespace: string) => Surroundings, nowMs: number) => readonly Column<T>[];
 
-/** A table of queues or pools: those that the call names, or all. */
+/** Prints the objects that are named on the command line, or all objects of the kind. */
 export async function showFleet<T extends KubeObject>(call: Call, kind: Kind, columnsOf: Columns<T>): Promise<number> {
   const objects: T[] = [];
   if (call.words.length === 0) objects.push(...(await listAll<T>(call, kinds[kind])));
@@ -17,7 +19,7 @@ export async function showFleet<T extends KubeObject>(call: Call, kind: Kind, co
   return printFleet(call, kinds[kind], objects, columnsOf);
 }
 
-/** Prints objects as `-o` says, or as a table. */
+/** Prints objects in the format of `-o`, or as a table. */
 export async function printFleet<T extends KubeObject>(
   call: Call,
   resource: Resource,

@@ -1,3 +1,5 @@
+// The `kubectl arpeggio top` command: shows the busiest pools, the fullest queues and the active runs on one screen,
+// and refreshes it until Ctrl-C.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
@@ -16,12 +18,15 @@ import { queueColumns } from './queues.ts';
 import { withNamespace } from './show-fleet.ts';
 
 const usualPauseMs = 2_000;
-/** Lists of 10,000 runs cost the API server much. It rests for so many times as long as they took. */
+/**
+ * Listing 10,000 runs is expensive for the API server, so the pause between refreshes is at least this multiple of the
+ * time that the last one took.
+ */
 const restFactor = 4;
-/** Of runs without a Workflow. */
+/** Maximum number of CanvasRuns to list. */
 const mostRuns = 500;
 
-/** `top`: the busiest pools, the fullest queues and the runs under way, renewed until Ctrl-C. In a pipe it is shown once. */
+/** If the output is not a terminal, the tables are printed once. */
 export async function showTop(call: Call, pauseMs = usualPauseMs): Promise<number> {
   const { terminal, signal } = call;
   if (!terminal.isLive) {
@@ -34,7 +39,7 @@ export async function showTop(call: Call, pauseMs = usualPauseMs): Promise<numbe
     while (!signal.aborted) {
       const beganMs = performance.now();
       try {
-        // One row is for the cursor, and one for the note below.
+        // Reserves one row for the cursor, and one for the warning about stale data.
         seen = await lines(call, terminal.size().rows - 2);
         area.draw(seen);
       } catch (error) {
@@ -49,7 +54,10 @@ export async function showTop(call: Call, pauseMs = usualPauseMs): Promise<numbe
   return outcomes.Succeeded;
 }
 
-/** What was seen last stays while the cluster does not answer, with this note. Throws what will not pass. */
+/**
+ * Returns the warning that is shown below the last screen while the cluster does not respond. Rethrows errors that are
+ * not transient.
+ */
 function staleNote({ signal }: Call, error: unknown): readonly string[] {
   if (signal.aborted) return [];
   if (!isKubeError(error) || !error.retryable) throw error;

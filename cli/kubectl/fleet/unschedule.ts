@@ -1,3 +1,6 @@
+// The `kubectl arpeggio unschedule` command, which is run before Arpeggio is uninstalled. It turns off `perKey`,
+// `unique` and the eta schedule of TaskQueues, and waits until the operator has returned the scheduled and parked
+// messages to their queues.
 import { defined } from '#core/base/defined.ts';
 import { plainJson } from '#core/base/plain-text.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
@@ -13,11 +16,10 @@ import { inTypedContext } from '../typed-context.ts';
 import { chosenQueues, type Queue } from './chosen-queues.ts';
 import { backlogs } from './read-keys.ts';
 
-/** The operator sees the change within this time. Until then workers may add messages. */
+/** The operator sees the change within this time. Until then, workers may still schedule messages. */
 const LOOK_EVERY_MS = 1_500;
 const MOST_LOOKS_WITHOUT_PROGRESS = 20;
 
-/** `unschedule`: returns the messages that wait for their eta or their key to their queues, and lets no more leave these. */
 export async function unschedule(call: Call): Promise<number> {
   const queues = await chosenQueues(call);
   if (queues.length === 0) call.terminal.err('there are no TaskQueues\n');
@@ -51,7 +53,10 @@ async function release(call: Call, queue: Queue): Promise<void> {
   call.terminal.out(`${sentence}\n  ${plainJson(command)}\n`);
 }
 
-/** Empty if nothing is left. As long as `parked` is there at all, the rules hold and further messages may be parked. */
+/**
+ * Describes what remains, and is empty if nothing does. While `parked` is defined, even as 0, the key rules are in
+ * force and more messages may be parked.
+ */
 function leftText({ scheduled, parked }: BacklogFields): string {
   const ofKeys = parked === 0 ? 'its rules by key in force' : `${parked} parked messages`;
   const parts = [
@@ -61,7 +66,7 @@ function leftText({ scheduled, parked }: BacklogFields): string {
   return parts.join(' and ');
 }
 
-/** Resolves to the counts when nothing is left, or when they no longer fall. */
+/** Polls the backlog, and resolves to it when nothing remains or the counts stop falling. */
 async function untilEmpty({ cluster, signal }: Call, { metadata: { name, namespace } }: Queue): Promise<BacklogFields> {
   for (let [fewest, looks] = [Infinity, 0]; ;) {
     const backlog = await readObject<BacklogFields & KubeObject>(cluster.client, backlogs, { name, namespace });

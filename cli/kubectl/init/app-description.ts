@@ -1,22 +1,24 @@
+// The schema of the JSON in which the launcher describes a Celery app: its queues, task routes, locks and settings.
+// `kubectl arpeggio init` reads it from the log of a pod, and generates manifests from it.
 import { z } from 'zod';
 
 const optionalText = z.string().nullable().catch(null);
 
-/** What `python/arpeggio_launcher/app_description.py` prints. */
+/** The output of `python/arpeggio_launcher/app_description.py`. */
 export const appDescriptionSchema = z.object({
   defaultQueue: z.string(),
   queues: z.array(
     z.object({
       name: z.string(),
-      /** Those of RabbitMQ. */
+      /** The queue's RabbitMQ arguments. */
       arguments: z.record(z.string(), z.unknown()),
       exchanges: z.array(z.string()),
       isTransient: z.boolean(),
     }),
   ),
-  /** The `ToldRoute` of each task. */
+  /** The route of each task, as a `ToldRoute`. */
   tasks: z.record(z.string(), z.object({ queue: z.string().optional(), doubt: z.string().optional() })),
-  /** A call of one task, with a made-up value for each required parameter. */
+  /** An example call of one task, with a placeholder value for each required parameter. */
   sampleCall: z
     .object({
       task: z.string(),
@@ -38,7 +40,7 @@ export const appDescriptionSchema = z.object({
       parameters: z.array(z.object({ name: z.string(), kind: z.string(), hasDefault: z.boolean() })),
     }),
   ),
-  /** The schemes of the app's own URLs, such as `amqp` and `django-db`. Empty where it has none. */
+  /** The schemes of the URLs that the app configures, such as `amqp` and `django-db`. Empty if it configures none. */
   broker: z.string(),
   resultStore: z.string(),
   keyPrefix: optionalText,
@@ -49,7 +51,7 @@ export const appDescriptionSchema = z.object({
   /** `beat_scheduler`, unless it is Celery's default. */
   beatScheduler: optionalText,
   hasDjangoBeat: z.boolean(),
-  /** The names of settings, by the reasons of `troublesOf` and `noticesOf`. */
+  /** The names of problematic settings, keyed by the reasons that `troublesOf` and `noticesOf` explain. */
   settings: z.record(z.string(), z.array(z.string())),
   gpuModules: z.array(z.string()),
   /** Whether Python finds packages through the image's HOME. */

@@ -1,3 +1,4 @@
+// Generates the YAML that `kubectl arpeggio init` prints: TaskQueues and WorkerPools for an existing Celery app.
 import { chunksOf } from '#core/base/chunks.ts';
 import { troublesOf } from '#core/celery/settings/setting-concerns.ts';
 import { noticesOf } from '#core/celery/settings/setting-notices.ts';
@@ -9,15 +10,15 @@ import type { InitOptions } from './init-options.ts';
 import { poolPassages, type FoundApp } from './pool-passages.ts';
 import { lockComments, uniquePassages } from './unique-passages.ts';
 
-/** A pool may serve no more queues. */
+/** Maximum number of queues that one pool may serve. */
 const mostQueues = 64;
-/** Where `arpeggio_celery` sends canvases by default. */
+/** The queue to which `arpeggio_celery` sends canvases by default. */
 const usualCanvasQueue = 'workflows';
 
 type Options = InitOptions & { readonly namespace: string; readonly isApplied?: true };
 type Queue = AppDescription['queues'][number];
 
-/** The TaskQueues and WorkerPools of an app as YAML, with a comment wherever a person must choose. */
+/** Returns the YAML, with a comment wherever the user has to make a choice. */
 export function appManifests(found: FoundApp, options: Options): string {
   const { app } = found;
   const leftOut: string[] = [];
@@ -33,14 +34,14 @@ export function appManifests(found: FoundApp, options: Options): string {
   const objects = [
     ...queues.map(({ name, spec, ...about }) => {
       const unique = uniquePassages(about.queue?.name, app);
-      // Nothing could be added below `spec: {}`.
+      // Forces one field, because the user could not uncomment the suggested fields below `spec: {}`.
       const needsField = unique.length > 0 && Object.keys(spec).length === 0;
       const fields = { connection: needsField ? options.connection : connection, ...spec };
       return objectText('TaskQueue', name, [{ comments: queueComments(about), fields }, ...unique]);
     }),
     canvasQueueText(connection, [...queues.map(({ name }) => name), ...app.queues.map(({ name }) => name)]),
     ...poolsFor(served, options).map(({ name, names }, at) =>
-      // One beat sends to all queues.
+      // Only the first pool runs beat, because one beat sends to all queues.
       objectText('WorkerPool', name, poolPassages(names, at === 0 ? found : withoutSchedule(found), options)),
     ),
   ];
@@ -51,7 +52,7 @@ export function withoutSchedule(found: FoundApp): FoundApp {
   return { ...found, app: { ...found.app, hasSchedule: false } };
 }
 
-/** `taken`: the names of the app's own queues. */
+/** Returns the TaskQueue that receives sent canvases. Its name avoids `taken`, the names of the app's queues. */
 function canvasQueueText(connection: string | undefined, taken: readonly string[]): string {
   let name = usualCanvasQueue;
   while (taken.includes(name)) name = `arpeggio-${name}`;
@@ -63,12 +64,15 @@ function canvasQueueText(connection: string | undefined, taken: readonly string[
   return objectText('TaskQueue', name, [{ comments, fields: { connection, canvases: { workflowAfter: '10s' } } }]);
 }
 
-/** Tasks of Workflows in YAML go by these routes. The default queue needs none. */
+/** Returns the routes of a TaskQueue, which the tasks of YAML Workflows follow. The default queue needs none. */
 function routesOf({ name }: Queue, { tasks, defaultQueue }: AppDescription): readonly string[] {
   return name === defaultQueue ? [] : Object.keys(tasks).filter((task) => tasks[task]?.queue === name);
 }
 
-/** A worker for such a queue would run the tasks that have expired or were rejected. */
+/**
+ * Whether the queue only receives the RabbitMQ dead letters of another queue. A worker on it would run tasks that
+ * expired or were rejected.
+ */
 function keepsDeadLetters({ name, exchanges }: Queue, { queues, tasks, defaultQueue }: AppDescription): boolean {
   if (name === defaultQueue || Object.values(tasks).some(({ queue }) => queue === name)) return false;
   return queues.some(

@@ -1,3 +1,5 @@
+// Implements `kubectl arpeggio init --apply`: creates the generated TaskQueues and WorkerPools in the cluster, and
+// prints the next steps. It never overwrites an object that it did not create for the same pool.
 import { plainLine } from '#core/base/plain-text.ts';
 import { shellWord } from '#core/why/commands.ts';
 import { applyObject } from '#io/kube/apply.ts';
@@ -15,11 +17,17 @@ import { appManifests, withoutSchedule } from './app-manifests.ts';
 import type { InitOptions } from './init-options.ts';
 import { keptOf, type FoundApp } from './pool-passages.ts';
 
-/** Its value is the name of the pool. `--apply` changes only objects that have the same. */
+/**
+ * Marks the objects that `--apply` created. Its value is the name of the pool, and `--apply` changes only objects with
+ * the same value.
+ */
 const madeFor = 'arpeggio.dev/init';
 const shownTasks = 5;
 
-/** So that no image is pulled and run in vain, and a forgotten `-n` leaves no objects. Throws `KubeError`. */
+/**
+ * Checks up front that Arpeggio is installed and the connection Secret exists, so that no image is pulled and run in
+ * vain, and a forgotten `-n` creates no objects. Throws `KubeError`.
+ */
 export async function assertCanApply({ cluster }: Call, { connection }: InitOptions): Promise<void> {
   const { client, namespace } = cluster;
   await client.call({ method: 'GET', path: '/apis/arpeggio.dev/v1alpha1' });
@@ -36,7 +44,7 @@ export async function assertCanApply({ cluster }: Call, { connection }: InitOpti
   );
 }
 
-/** `init --apply`. It starts no beat: the app's own may still run, and each entry would be sent twice. */
+/** Does not start beat: the app's existing beat may still be running, and each entry would be sent twice. */
 export async function applyApp(call: Call, found: FoundApp, options: InitOptions): Promise<number> {
   const { client, namespace } = call.cluster;
   const text = appManifests(withoutSchedule(found), { ...options, namespace, isApplied: true });

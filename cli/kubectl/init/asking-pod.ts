@@ -1,3 +1,5 @@
+// Builds the temporary pod in which `kubectl arpeggio init` runs the user's image. The launcher imports the Celery app
+// there, and prints a description of it.
 import { defined } from '#core/base/defined.ts';
 import { descriptionTerms } from '#core/celery/description-terms.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -10,13 +12,13 @@ export interface Start {
   readonly python: readonly string[];
   /** Whether the image's ENTRYPOINT gets the command as its arguments. */
   readonly usesEntrypoint: boolean;
-  /** On OpenShift the namespace assigns user and groups, and refuses any others. */
+  /** On OpenShift the namespace assigns the user and groups, and rejects any others. */
   readonly namespaceChoosesUser: boolean;
 }
 
 export const askingContainer = 'ask';
 
-/** The pod in which the launcher describes the app. It has the user, the variables and the restrictions of a pool's pods. */
+/** The pod has the same user, environment variables and security restrictions as the pods of a pool. */
 export function buildAskingPod(options: InitOptions, start: Start, metadata: KubeObject['metadata']): KubeObject {
   const { image, envFrom, volumes = [], imagePullSecrets, serviceAccountName, runAsUser } = options.pod;
   const words = [...start.python, '-c', ...withoutWhiteSpace(launcher.words), descriptionTerms.option, options.app];
@@ -32,7 +34,7 @@ export function buildAskingPod(options: InitOptions, start: Start, metadata: Kub
   };
   const spec = {
     restartPolicy: 'Never',
-    // The pod ends by itself if the plugin is killed before it can delete it.
+    // Makes the pod end even if the plugin is killed before it can delete it.
     activeDeadlineSeconds: Math.ceil(options.timeoutMs / 1_000) + 60,
     terminationGracePeriodSeconds: 1,
     automountServiceAccountToken: serviceAccountName !== undefined,
@@ -52,9 +54,10 @@ export function buildAskingPod(options: InitOptions, start: Start, metadata: Kub
 }
 
 /**
- * Settings may read the broker's address, which a pool gets from its connection. The connection may not exist yet. Its
- * results are left out, because they would hide the app's own store. An ENTRYPOINT may ignore its arguments and start a
- * worker, which would take real tasks and be killed. So it gets an address that leads nowhere.
+ * Returns the pod's environment. The app's settings may read the broker URL, which a pool gets from its connection
+ * Secret. That Secret may not exist yet, so the reference is optional. The results URL is omitted, because it would
+ * hide the app's own result backend. An ENTRYPOINT may ignore its arguments and start a worker, which would take real
+ * tasks and then be killed, so it gets an unreachable broker URL.
  */
 function variablesOf({ connection, pod: { env = [] } }: InitOptions, { usesEntrypoint }: Start): readonly object[] {
   const ofSecret = { valueFrom: { secretKeyRef: { name: connection, key: 'broker', optional: true } } };

@@ -1,3 +1,5 @@
+// Decides the `celery.beat` setting of the WorkerPool that `kubectl arpeggio init` generates, and the YAML comments
+// that explain it.
 import type { AppDescription } from './app-description.ts';
 
 export interface BeatPassage {
@@ -13,7 +15,7 @@ const byDjango =
 const byRedBeat =
   'CHOOSE: the app has a schedule, and a pool cannot run RedBeat. Keep your own beat, or send beat_schedule with beat: { scheduler: "celery.beat:PersistentScheduler" }.';
 
-/** How a pool sends the schedule of an app. */
+/** Returns no `beat` if the app has no periodic schedule, or uses RedBeat, which a pool cannot run. */
 export function beatPassage({ hasSchedule, beatScheduler, hasDjangoBeat }: AppDescription): BeatPassage {
   if (!hasSchedule) return { comments: [] };
   if (beatScheduler?.startsWith('redbeat') === true) return { comments: [byRedBeat] };

@@ -1,4 +1,7 @@
-/** The options of `init`, for `subcommands.ts`. `init-options.ts` reads their values. */
+/**
+ * The flags of `kubectl arpeggio init`, which generates manifests for the Celery app in an image. `subcommands.ts`
+ * registers them, and `init-options.ts` reads their values.
+ */
 export const initFlags = [
   ['--app <name>', 'the app, as after celery -A'],
   ['--apply', 'create them in the namespace instead of printing them; a schedule of the app is left out'],

@@ -1,3 +1,5 @@
+// Parses and validates the arguments of `kubectl arpeggio init`: the image, the Celery app, and the pod settings that
+// the app needs.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { taskQueueName } from '#core/from-celery/task-queue-name.ts';
@@ -6,7 +8,7 @@ import { workerPoolSpecSchema, type WorkerPoolSpec } from '#core/resources/worke
 import { Unusable } from '../../exit-code.ts';
 import { isSet, textOption, type Call } from '../call.ts';
 
-/** The fields that the pod of `init` and the printed pools have in common. */
+/** The fields that the inspection pod and the generated pools have in common. */
 export type PodFields = Pick<
   WorkerPoolSpec,
   'env' | 'envFrom' | 'volumes' | 'imagePullSecrets' | 'serviceAccountName' | 'runAsUser'
@@ -18,7 +20,7 @@ export interface InitOptions {
   readonly name: string;
   readonly connection: string;
   readonly pod: PodFields;
-  /** Absent: `python`, or else `python3`. */
+  /** The command that starts Python. If absent, `python` is tried, then `python3`. */
   readonly python?: readonly string[];
   readonly triesEntrypoint: boolean;
   readonly hasPoolPerQueue: boolean;
@@ -70,7 +72,7 @@ function podFieldsOf(call: Given, image: string): PodFields {
       imagePullSecrets: each('imagePullSecret', (name) => ({ name })),
       serviceAccountName: textOption(call, 'serviceaccount'),
       runAsUser: user === undefined ? undefined : Number(user),
-      // As in Docker, the last value of a variable counts.
+      // As in Docker, the last value of a repeated variable wins.
       env: each('env', variableOf)?.filter(({ name }, at, all) => all.findLastIndex((one) => one.name === name) === at),
       envFrom: each('envFrom', envSourceOf),
       volumes: each('mount', volumeOf),

@@ -1,3 +1,5 @@
+// The `kubectl arpeggio init` command: runs the user's image in a temporary pod to inspect its Celery app, then prints
+// or applies TaskQueues and WorkerPools for it.
 import { plainLine } from '#core/base/plain-text.ts';
 import { descriptionTerms } from '#core/celery/description-terms.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -15,10 +17,10 @@ const shownLines = 20;
 
 type Way = Omit<Start, 'namespaceChoosesUser'>;
 
-/** `kubectl arpeggio init`: the YAML goes to stdout, everything else to stderr. */
+/** The YAML goes to stdout, and everything else to stderr. */
 export const initApp: Perform = async (call) => {
   const options = readInitOptions(call);
-  // These signals would end the program at once, and leave the pod.
+  // By default these signals would end the process at once, and leave the pod behind.
   const ended = new AbortController();
   for (const signal of ['SIGTERM', 'SIGHUP']) process.once(signal, () => ended.abort());
   try {
@@ -58,7 +60,10 @@ async function describeApp(call: Call, options: InitOptions): Promise<FoundApp> 
   );
 }
 
-/** Docker's way comes first: the ENTRYPOINT gets the command. */
+/**
+ * Lists the ways to start Python, in the order in which they are tried. Docker's way comes first: the ENTRYPOINT gets
+ * the command.
+ */
 function waysOf({ python, triesEntrypoint }: InitOptions): readonly Way[] {
   return (python === undefined ? [['python'], ['python3']] : [python]).flatMap((each) =>
     (triesEntrypoint ? [true, false] : [false]).map((usesEntrypoint) => ({ python: each, usesEntrypoint })),

@@ -1,3 +1,5 @@
+// Interprets the container state and log of the pod that `kubectl arpeggio init` runs: it has described the Celery app,
+// never started Python, or failed. Failures come with advice.
 import { descriptionTerms } from '#core/celery/description-terms.ts';
 import { unfitExitCode } from '#core/celery/launcher-terms.ts';
 import { appDescriptionSchema, type AppDescription } from './app-description.ts';
@@ -13,10 +15,10 @@ export interface ContainerState {
   readonly terminated?: Said & { readonly exitCode?: number };
 }
 
-/** How one start of the image ended. */
+/** The result of one attempt to start the image. */
 export type Ending =
   | { readonly is: 'Described'; readonly app: AppDescription }
-  /** Our Python never ran, so another way to start it may work. */
+  /** The launcher never ran, so another way to start Python may work. */
   | { readonly is: 'NotBegun'; readonly says: string }
   | { readonly is: 'Failed'; readonly says: string };
 
@@ -31,7 +33,7 @@ export function hasBegun(log: readonly string[]): boolean {
   return log.includes(descriptionTerms.begun);
 }
 
-/** Judges the pod's container and its log. Undefined while it may still give an answer. */
+/** Returns undefined while the pod may still produce a description. */
 export function judgeEnding({ waiting, terminated }: ContainerState, log: readonly string[]): Ending | undefined {
   const told = log.findLast((line) => line.startsWith(descriptionTerms.mark));
   const app = told === undefined ? undefined : descriptionIn(told.slice(descriptionTerms.mark.length));
@@ -40,7 +42,7 @@ export function judgeEnding({ waiting, terminated }: ContainerState, log: readon
   return terminated === undefined ? undefined : judgeTerminated(terminated, log);
 }
 
-/** Undefined for a line that has not arrived whole. */
+/** Returns undefined for a line that is still incomplete. */
 function descriptionIn(text: string): AppDescription | undefined {
   try {
     return appDescriptionSchema.parse(JSON.parse(text));
@@ -73,7 +75,7 @@ function judgeTerminated(
   return { is: 'NotBegun', says: message.trim() === '' ? `it ended with ${end}` : message.trim() };
 }
 
-/** The launcher names the fields of a pool. */
+/** The launcher's messages name fields of a WorkerPool. Replaces them with the flags of `init`, and adds advice. */
 function inOptions(reason: string | undefined, sentence: string): string {
   const says = sentence
     .replace('spec.celery.app', '--app')

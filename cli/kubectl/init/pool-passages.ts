@@ -1,3 +1,5 @@
+// Builds the spec of the WorkerPool that `kubectl arpeggio init` generates for a Celery app, as sections of fields with
+// explanatory comments.
 import { defined } from '#core/base/defined.ts';
 import { celeryVariables } from '#core/resources/celery-worker.ts';
 import type { AppDescription } from './app-description.ts';
@@ -5,7 +7,7 @@ import { beatPassage } from './beat-passage.ts';
 import type { Passage } from './commented-yaml.ts';
 import type { InitOptions } from './init-options.ts';
 
-/** An app, and how its image was started. */
+/** The description of an app, and how Python was started in its image. */
 export interface FoundApp {
   readonly app: AppDescription;
   readonly python: readonly string[];
@@ -14,7 +16,7 @@ export interface FoundApp {
   readonly entrypointFailure?: string | undefined;
 }
 
-/** The modules of Celery's pools, and their names. */
+/** Maps the module names of Celery's execution pools to their values in `celery.pool`. */
 const pools: Readonly<Record<string, string>> = {
   threads: 'threads',
   thread: 'threads',
@@ -24,14 +26,15 @@ const pools: Readonly<Record<string, string>> = {
 };
 const usualConcurrency = 2;
 const usualMaxReplicas = 4;
-// The image does not show how its worker is started, nor what the app's clients do.
+// These comments ask the user about what the image does not reveal: how its worker is started, and what the app's
+// clients do.
 const ownOptions =
   'CHOOSE: the options of your celery worker are not known here. If it has -P gevent, eventlet, threads or solo, write that as pool into celery. Without it, the pool runs prefork.';
 const ownProgram =
   'CHOOSE: if a program of the app starts your worker, and not celery -A, app must name a module that prepares the same.';
 const ownCheck = 'If the app looks for a worker before it sends a task (inspect, ping), add minReplicas: 1.';
 
-/** The spec of a pool for these TaskQueues. */
+/** Returns the spec of a pool that serves these TaskQueues. */
 export function poolPassages(queues: readonly string[], found: FoundApp, options: InitOptions): readonly Passage[] {
   const { app } = found;
   const { image, env: _, ...pod } = options.pod;
@@ -104,7 +107,7 @@ function entrypointComments({ entrypointFailure }: FoundApp): readonly string[] 
   ];
 }
 
-/** A pool refuses the variables that it sets itself. */
+/** Omits the variables that a pool sets itself, because it rejects them in `env`. */
 function variablesPassage({ pod: { env = [] } }: InitOptions, keepsResults: boolean): Passage {
   const ofPool = [...celeryVariables, 'REMAP_SIGTERM'].filter(
     (name) => !keepsResults || name !== 'CELERY_RESULT_BACKEND',

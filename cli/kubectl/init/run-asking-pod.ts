@@ -1,3 +1,5 @@
+// Creates the temporary pod in which `kubectl arpeggio init` inspects a Celery app, polls its status and log until
+// there is a result, and deletes it.
 import { randomBytes } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import { durationText } from '#core/base/duration-text.ts';
@@ -12,7 +14,10 @@ import type { InitOptions } from './init-options.ts';
 import { hasBegun, judgeEnding, type ContainerState, type Ending } from './pod-ending.ts';
 
 const lookEveryMs = 500;
-/** An ENTRYPOINT that ignores its arguments never hands over. One that migrates a database may need this long. */
+/**
+ * How long the image's ENTRYPOINT may take to start Python. One that ignores its arguments never does, while one that
+ * migrates a database may need this long.
+ */
 const handOverWithinMs = 120_000;
 
 interface Pod extends KubeObject {
@@ -26,7 +31,7 @@ interface Pod extends KubeObject {
 
 export type Outcome = Ending & { readonly log: readonly string[] };
 
-/** Runs the image in one pod, and deletes that pod whatever happens. Throws `KubeError`. */
+/** Runs the image in one pod, and always deletes that pod afterwards. Throws `KubeError`. */
 export async function runAskingPod(call: Call, options: InitOptions, start: Start): Promise<Outcome> {
   const { client, namespace } = call.cluster;
   const name = { namespace, name: `arpeggio-init-${randomBytes(4).toString('hex')}` };
@@ -37,7 +42,7 @@ export async function runAskingPod(call: Call, options: InitOptions, start: Star
   try {
     await createObject(client, resources.pods, buildAskingPod(options, start, name));
   } catch (error) {
-    // The pod may exist although the answer was lost.
+    // The pod may have been created even though the response was lost.
     if (isKubeError(error, 'TimedOut') || isKubeError(error, 'Unreachable')) await remove();
     if (isKubeError(error, 'NotFound'))
       throw new Unusable(`there is no namespace ${namespace}; create it, or name another with -n`);

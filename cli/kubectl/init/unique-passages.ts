@@ -1,8 +1,11 @@
+// For apps that use celery-once or celery-singleton, `kubectl arpeggio init` suggests replacing their locks with
+// deduplication (`unique` in a TaskQueue). This file builds those suggestions, and the comments on how the behaviour
+// differs.
 import { uniqueOfLock, type TaskLock } from '#core/from-celery/unique-of-lock.ts';
 import type { AppDescription } from './app-description.ts';
 import type { Passage } from './commented-yaml.ts';
 
-/** A TaskQueue may list no more. */
+/** Maximum number of `unique` entries in a TaskQueue. */
 const mostEntries = 100;
 
 const differences: Readonly<Record<TaskLock['library'], string>> = {
@@ -15,7 +18,7 @@ const differences: Readonly<Record<TaskLock['library'], string>> = {
 const commonDifferences =
   'Unlike a lock, unique never expires, however long a call waits or runs, and it holds within one queue. Calls whose own headers differ, such as a tenant, run one after the other instead of being merged. 1 equals 1.0, a call whose key is None is not merged, and one that the running task sends itself runs afterwards.';
 
-/** What holds for all locks of the app. */
+/** Returns the comments that apply to all locks of the app. */
 export function lockComments({ locks, tasks }: AppDescription): readonly string[] {
   const libraries = [...new Set(Object.values(locks).map(({ library }) => library))].toSorted();
   if (libraries.length === 0) return [];
@@ -28,7 +31,10 @@ export function lockComments({ locks, tasks }: AppDescription): readonly string[
   ];
 }
 
-/** `unique` for the locked tasks of a queue. It is only suggested, because it merges calls that pass a lock today. */
+/**
+ * Returns `unique` entries for the locked tasks of a queue. They are commented out, because `unique` merges some calls
+ * that the lock lets through.
+ */
 export function uniquePassages(queue: string | undefined, { locks, tasks }: AppDescription): readonly Passage[] {
   const found = Object.entries(locks)
     .filter(([task]) => queue !== undefined && tasks[task]?.queue === queue)

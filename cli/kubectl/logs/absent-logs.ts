@@ -1,3 +1,6 @@
+// The last part of `kubectl arpeggio logs`: prints what the logs of existing pods lack. That is the logs that workers
+// stored, the tracebacks of failed tasks and links to the logs of deleted pods, or else the reason why there is no
+// output.
 import { plainLine, plainText } from '#core/base/plain-text.ts';
 import { whyNoKeptLog } from '#core/logs/log-words.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
@@ -20,7 +23,6 @@ export interface SeenLogs {
   readonly heard: HeardTasks;
 }
 
-/** Shows what the logs of the pods lack: kept logs, tracebacks, where older logs lie, and why there is nothing. */
 export async function tellAbsent(call: Call, seen: SeenLogs): Promise<void> {
   const { terminal } = call;
   const { workflow, choice, heard } = seen;
@@ -36,7 +38,7 @@ export async function tellAbsent(call: Call, seen: SeenLogs): Promise<void> {
     terminal.err(`${whyNothing(call, workflow, choice)}\n`);
 }
 
-/** Names the pods that are gone, each with the address of its log. Resolves to whether there are any. */
+/** Lists the pods that no longer exist, each with the URL of its log. Resolves to whether there are any. */
 async function tellGone(call: Call, { workflow, choice, pods }: SeenLogs, kept: FoundLogs): Promise<boolean> {
   const { terminal } = call;
   const { metadata, status: { startedAt: from, finishedAt: to } = {} } = workflow;
@@ -67,7 +69,7 @@ function whyNothing(call: Call, { metadata: { name, namespace } }: Workflow, { t
   return `no line of ${whose} is in the pods that exist, and none is kept; --all also shows lines that name no task (-n ${namespace})`;
 }
 
-/** The worker's traceback lies in the result store for a day, also when its pod is gone. */
+/** The traceback stays in the result store for a day, even if the worker's pod is deleted. */
 async function tellTraceback({ cluster, terminal }: Call, { metadata }: Workflow, task: LoggedTask): Promise<void> {
   const path = objectPath(dataResources.taskResults, { namespace: metadata.namespace, name: task.taskId ?? '' });
   try {

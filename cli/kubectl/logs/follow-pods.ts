@@ -4,8 +4,9 @@ import { podLines, workerPods, type LogScope } from './pod-logs.ts';
 import type { TaskLine } from './task-lines.ts';
 
 /**
- * Follows the logs of all worker pods, also of those that start later. Servers and proxies end a log that is silent for
- * long. Then it is opened again after the last line that was read, so that nothing is read twice.
+ * Streams the logs of all worker pods for `kubectl arpeggio logs -f`, including pods that start later. Servers and
+ * proxies close a log stream that is idle for long. It is then reopened after the last line that was read, so that no
+ * line is repeated.
  */
 export class PodFollower {
   readonly #cluster: Cluster;
@@ -21,18 +22,20 @@ export class PodFollower {
     this.#hear = hear;
   }
 
-  /** Opens the logs that are not open. Throws what the cluster refused for good, such as a missing right. */
+  /**
+   * Lists the pods, and opens the logs that are not open. Throws permanent API errors, such as a missing permission.
+   */
   async look(): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure as Error;
     const pods = await workerPods(this.#cluster, this.#scope.namespace).catch((error: unknown) => {
-      // The next look finds them.
+      // The next poll lists the pods again.
       if (isKubeError(error) && error.retryable) return [];
       throw error;
     });
     for (const { name: pod } of pods) if (!this.#open.has(pod)) this.#open.set(pod, this.#follow(pod));
   }
 
-  /** Resolves when all logs are closed, which the signal of the scope does. */
+  /** Resolves when all logs are closed. Aborting the scope's signal closes them. */
   async closed(): Promise<void> {
     await Promise.all(this.#open.values());
   }
@@ -45,7 +48,7 @@ export class PodFollower {
       };
       const scope = { ...this.#scope, since: heard ?? this.#scope.since, readUpTo };
       for await (const line of podLines(this.#cluster, pod, scope)) {
-        // The server counts whole seconds, so it repeats some lines.
+        // `sinceTime` has a resolution of one second, so the server repeats some lines.
         if (heard === undefined || line.at > heard) this.#hear(line);
       }
     } catch (error) {

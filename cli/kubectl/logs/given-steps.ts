@@ -6,14 +6,15 @@ import { canvasOfSpec, outlinedSpec } from '#io/compression/packed-canvas.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
 
 /**
- * The step of each id that a Celery client gave, also for tasks that have not begun. Workers log these ids, which do not
- * say their run. Empty if the Workflow does not contain its canvas.
+ * Maps each task id that a Celery client chose to its step, including tasks that have not started. `kubectl arpeggio
+ * logs` needs this because workers log these ids, which do not identify their run. Empty if the Workflow does not
+ * contain its canvas.
  */
 export function givenStepsOf({ spec, metadata }: Workflow): Map<string, number> {
   const steps = new Map<string, number>();
   const parsed = fieldsOf(spec)['celeryCanvas'] === undefined ? undefined : parseWorkflowSpec(outlinedSpec(spec));
   const canvas = parsed?.ok === true ? canvasOfSpec(parsed.value) : undefined;
-  // A copy of the Workflow runs without the given ids.
+  // A copy of the Workflow runs without the client's ids.
   if (canvas?.ok !== true || canvas.value.sent?.id !== metadata.annotations?.['arpeggio.dev/celery-task-id'])
     return steps;
   forEachGivenId(planOf(canvas.value), (id, { index }) => steps.set(id, index));

@@ -1,6 +1,9 @@
 import type { TaskLine } from './task-lines.ts';
 
-/** A task writes its lines before anybody knows that it fails. They are held back until then. */
+/**
+ * Buffers log lines for `kubectl arpeggio logs --failed -f`. A task writes its lines before it is known to fail, so
+ * they are printed only once `release` names the task.
+ */
 export class HeldLines {
   readonly #show: (line: TaskLine) => void;
   readonly #most: number;
@@ -8,7 +11,7 @@ export class HeldLines {
   #held: TaskLine[] = [];
   #hasDropped = false;
 
-  /** A run may go on for days, so only the last `most` lines are sure to be held. */
+  /** A run may last for days, so only the last `most` lines are guaranteed to be kept. */
   constructor(show: (line: TaskLine) => void, most = 100_000) {
     this.#show = show;
     this.#most = most;
@@ -26,7 +29,7 @@ export class HeldLines {
     this.#hasDropped = true;
   }
 
-  /** Shows what these tasks wrote, and from now on what they write. */
+  /** Prints the buffered lines of these tasks, and their future lines as they arrive. */
   release(taskIds: Iterable<string>): void {
     for (const id of taskIds) this.#released.add(id);
     for (const line of this.#held.splice(0)) this.hear(line);

@@ -1,3 +1,5 @@
+// Reads and prints the task logs that workers store in Redis, through the data API. They outlive the pods, so `kubectl
+// arpeggio logs` uses them to complete the pod logs.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { stepSelector } from '#core/logs/id-ranges.ts';
@@ -13,16 +15,16 @@ import type { LogChoice } from './log-choice.ts';
 import { stepOf, type TaskLine } from './task-lines.ts';
 
 export interface FoundLogs {
-  /** The earliest first. */
+  /** Oldest first. */
   readonly logs: readonly TaskLogFields[];
-  /** Why they could not be read. */
+  /** The error, if the logs could not be read. */
   readonly trouble?: KubeError;
 }
 
-/** So many ids fit into an address. */
+/** Maximum number of task ids that fit into one request URL. */
 const mostIds = 50;
 
-/** The tasks that have lines in the log of a pod. */
+/** Tracks which tasks have had lines printed from the log of a pod. */
 export class HeardTasks {
   readonly #heard = new Set<string>();
 
@@ -39,7 +41,7 @@ export class HeardTasks {
   }
 }
 
-/** Asks the data API for what workers have kept. */
+/** Fetches the stored logs that match any of the field selectors. */
 export async function readKeptLogs(
   { cluster, signal }: Call,
   namespace: string,
@@ -60,11 +62,11 @@ export async function readKeptLogs(
   }
 }
 
-/** The kept logs of the chosen tasks of a run, with those of their earlier attempts. */
+/** Fetches the stored logs of the selected tasks of a run, including those of earlier attempts. */
 export async function keptLogsOf(call: Call, namespace: string, { wanted, tasks }: LogChoice): Promise<FoundLogs> {
   const { run, steps, ids: failed, given = new Map<string, number>() } = wanted;
   const isAsked = (id: string): boolean => steps?.has(stepOf(id, wanted) ?? -1) ?? true;
-  // A wide run has more logs than one answer holds, so the tasks that matter most are also asked for by their ids.
+  // A wide run has more logs than fit into one response, so the most important tasks are also requested by id.
   const first = tasks.filter(({ hasFailed }) => hasFailed || steps !== undefined).flatMap(({ taskId }) => taskId ?? []);
   const others = failed === undefined ? [...given.keys()].filter(isAsked) : [];
   const ids = [...new Set([...first, ...others])];

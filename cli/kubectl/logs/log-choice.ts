@@ -1,3 +1,5 @@
+// Resolves the arguments of `kubectl arpeggio logs NAME [STEP] [--failed]` to the tasks whose lines are shown, using
+// the data API and the status of the Workflow.
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -7,7 +9,7 @@ import { isCalled, noSuchStep, stepTasks } from '../runs/step-tasks.ts';
 import { givenStepsOf } from './given-steps.ts';
 import { stepOf, type WantedTasks } from './task-lines.ts';
 
-/** A task of a run, as the log needs it. */
+/** The fields of a run's task that `logs` needs. */
 export interface LoggedTask {
   readonly step: number;
   readonly path: string;
@@ -19,16 +21,16 @@ export interface LoggedTask {
   readonly hasFailed: boolean;
 }
 
-/** Whose lines are shown, and how they are called. */
+/** The tasks whose lines are shown, and the paths that label their lines. */
 export interface LogChoice {
   readonly wanted: WantedTasks;
   readonly tasks: readonly LoggedTask[];
   readonly pathOf: (taskId: string) => string | undefined;
-  /** The data API has not told all, and status does not list all that was asked for. */
+  /** Some selected tasks may be missing: the data API did not list them all, and neither does the status. */
   readonly isPartial: boolean;
 }
 
-/** What `logs NAME [STEP] [--failed]` asks for. Throws `Unusable` if the run has no such step. */
+/** Throws `Unusable` if the run has no such step. */
 export async function choiceOf(call: Call, workflow: Workflow, step: string | undefined): Promise<LogChoice> {
   const onlyFailed = isSet(call, 'failed');
   const { listed, isWhole } = await listedTasks(call, workflow, step);
@@ -48,7 +50,10 @@ export async function choiceOf(call: Call, workflow: Workflow, step: string | un
   return { wanted, tasks, pathOf, isPartial: !isWhole && !statusTellsAll(workflow, step, onlyFailed) };
 }
 
-/** Tasks that have begun say their given ids themselves, also if the canvas is too large for its Workflow. */
+/**
+ * Maps client ids to steps. Tasks that have started report their client id themselves, which also works if the canvas
+ * is too large to be in its Workflow.
+ */
 function givenIn(workflow: Workflow, tasks: readonly LoggedTask[]): WantedTasks['given'] {
   const given = givenStepsOf(workflow);
   for (const { taskId, step } of tasks)
@@ -58,7 +63,7 @@ function givenIn(workflow: Workflow, tasks: readonly LoggedTask[]): WantedTasks[
 
 const bad: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);
 
-/** From the data API, as far as it answers. */
+/** Lists tasks from the data API. After an API error, returns those that were read so far. */
 async function listedTasks(
   call: Call,
   workflow: Workflow,
@@ -76,8 +81,8 @@ async function listedTasks(
 }
 
 /**
- * The failed tasks. The others only give lines their places, so they are listed until a page ends within a map: its members
- * share their places, and there may be 100,000 of them.
+ * Yields the failed tasks first. The others are needed only for the paths that label lines, so listing stops when a
+ * page ends within a map: its members share their paths, and there may be 100,000 of them.
  */
 async function* runTasks(call: Call, workflow: Workflow): AsyncGenerator<WorkflowTask> {
   for await (const page of taskPages(call, workflow, { order: 'FailedFirst' })) {
@@ -87,7 +92,9 @@ async function* runTasks(call: Call, workflow: Workflow): AsyncGenerator<Workflo
   }
 }
 
-/** Status has what failed even where the data API is not there. Each attempt stands once. */
+/**
+ * Adds the tasks in the Workflow's status, which lists failures even without the data API. Each attempt appears once.
+ */
 function withStatus(listed: readonly LoggedTask[], { status }: Workflow, step: string | undefined): LoggedTask[] {
   const { steps = [], failures = [] } = status ?? {};
   const isAsked = (task: LoggedTask): boolean => step === undefined || isCalled(task, step);

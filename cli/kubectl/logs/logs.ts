@@ -1,3 +1,5 @@
+// The `kubectl arpeggio logs` command: prints or follows what the tasks of a run have logged, merged from all worker
+// pods.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { logLine } from '../../show/log-line.ts';
@@ -14,7 +16,6 @@ import { choiceOf, type LogChoice } from './log-choice.ts';
 import { readLogs, workerPods, type LogScope } from './pod-logs.ts';
 import type { TaskLine, WantedTasks } from './task-lines.ts';
 
-/** `logs`: what the tasks of a run wrote, across pods. */
 export async function showLogs(call: Call): Promise<number> {
   const [name = '@latest', step] = call.words;
   const workflow = await findWorkflow(call, name);
@@ -31,12 +32,12 @@ export async function showLogs(call: Call): Promise<number> {
   return outcomes.Succeeded;
 }
 
-/** Prints what the tasks of a run write until it has ended. The exit code is the outcome. */
+/** Prints the log lines of a run's tasks until the run ends. The exit code reflects its outcome. */
 export async function followLogs(call: Call, workflow: Workflow): Promise<number> {
   return follow(call, workflow, await choiceOf(call, workflow, undefined));
 }
 
-/** The lines of the last tasks may arrive after the end of the run. */
+/** How long to keep reading after the run has ended, because the lines of its last tasks may arrive late. */
 const lastLinesMs = 2_000;
 
 async function follow(call: Call, workflow: Workflow, choice: LogChoice): Promise<number> {
@@ -48,7 +49,7 @@ async function follow(call: Call, workflow: Workflow, choice: LogChoice): Promis
   return endOf(call, last);
 }
 
-/** Reads the lines of all tasks that may still fail, and shows those of each one when it has. */
+/** Buffers the lines of all tasks, and prints those of a task once it has failed. */
 async function followFailed(call: Call, workflow: Workflow, first: LogChoice): Promise<number> {
   let [choice, known] = [first, failuresOf(workflow)];
   const heard = new HeardTasks();
@@ -71,7 +72,7 @@ async function followFailed(call: Call, workflow: Workflow, first: LogChoice): P
   return endOf(call, last);
 }
 
-/** Changes when a task fails, and when the run ends. */
+/** Returns a fingerprint that changes when a task fails or the run ends. */
 function failuresOf({ status = {} }: Workflow): string {
   return JSON.stringify([status.failed, status.failures, status.state, status.finishedAt]);
 }
@@ -86,11 +87,11 @@ function warnOfPart({ terminal }: Call, { isPartial }: LogChoice): void {
 interface Listener {
   readonly wanted: WantedTasks;
   readonly hear: (line: TaskLine) => void;
-  /** Is shown the run again and again. */
+  /** Called with each new state of the run. */
   readonly see?: (workflow: Workflow) => Promise<void>;
 }
 
-/** Follows the pods until the run has ended, or until Ctrl-C. Resolves to the run as it was seen last. */
+/** Follows the pods until the run ends or the user presses Ctrl-C. Resolves to the last state of the run. */
 async function listen(call: Call, workflow: Workflow, { wanted, hear, see }: Listener): Promise<Workflow> {
   const leaving = new AbortController();
   const signal = AbortSignal.any([call.signal, leaving.signal]);

@@ -1,3 +1,5 @@
+// Lists the worker pods of a namespace and reads their logs through the Kubernetes API, keeping only the lines of the
+// selected tasks.
 import type { KubeRequest } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
@@ -15,10 +17,10 @@ export interface LogScope {
   readonly since: string;
   readonly wanted: WantedTasks;
   readonly isFollowing: boolean;
-  /** The log of the container before the last restart. */
+  /** Reads the log of the container from before its last restart. */
   readonly isPrevious?: boolean;
   readonly signal: AbortSignal;
-  /** Hears the time of each line, wanted or not. */
+  /** Called with the timestamp of every line, including lines that are filtered out. */
   readonly readUpTo?: (at: string) => void;
 }
 
@@ -33,7 +35,7 @@ export interface WorkerPod {
   readonly hasRestarted: boolean;
 }
 
-/** The pods of the namespace's pools, as they are now. */
+/** Lists the current pods of all pools in the namespace. */
 export async function workerPods({ client }: Cluster, namespace: string): Promise<readonly WorkerPod[]> {
   const { objects } = await listObjects<Pod>(client, {
     resource: resources.pods,
@@ -46,12 +48,12 @@ export async function workerPods({ client }: Cluster, namespace: string): Promis
   }));
 }
 
-/** How many logs are read at the same time. */
+/** Maximum number of logs that are read concurrently. */
 const atOnce = 16;
 
 /**
- * The wanted lines of all pods, in the order of time. A task that kills its worker has its last lines in the log of before
- * the restart.
+ * Returns the selected lines of all pods, sorted by time. Also reads the previous log of a restarted container, because
+ * a task that kills its worker has its last lines there.
  */
 export async function readLogs(cluster: Cluster, pods: readonly WorkerPod[], scope: LogScope): Promise<TaskLine[]> {
   const left = pods.flatMap(({ name, hasRestarted }) =>
@@ -67,7 +69,7 @@ export async function readLogs(cluster: Cluster, pods: readonly WorkerPod[], sco
   return lines.sort((a, b) => a.at.localeCompare(b.at));
 }
 
-/** The wanted lines of one pod, in its own order. A pod that is gone or has not started yet has none. */
+/** Yields the selected lines of one pod in order. A pod that is deleted or has not started yields none. */
 export async function* podLines({ client }: Cluster, pod: string, scope: LogScope): AsyncGenerator<TaskLine> {
   const { namespace, wanted, signal, readUpTo } = scope;
   const lines = new TaskLines(pod, wanted);

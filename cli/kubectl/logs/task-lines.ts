@@ -1,24 +1,26 @@
+// Parses the log of a worker pod for `kubectl arpeggio logs`: attributes each line to a task by the task id in it, and
+// keeps the lines of the selected tasks.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { beginsMessage } from '#core/celery/log-messages.ts';
 import type { LogEntry } from '../../show/log-line.ts';
 
-/** The tasks whose lines are wanted. */
+/** Selects the tasks whose lines are shown. */
 export interface WantedTasks {
   /** The twelve hex digits of `status.run`, with which every task id of the run begins. */
   readonly run: string;
-  /** The steps of the ids that a Celery client gave. */
+  /** Maps the task ids that a Celery client chose to their steps. */
   readonly given?: ReadonlyMap<string, number> | undefined;
-  /** Only tasks of these steps, by number. Default: of all. */
+  /** Only tasks of these step numbers. By default, all steps. */
   readonly steps?: ReadonlySet<number>;
-  /** Only these attempts. Default: all. */
+  /** Only the attempts with these task ids. By default, all attempts. */
   readonly ids?: ReadonlySet<string>;
-  /** Also lines that name no task. */
+  /** Also shows lines that name no task. */
   readonly isAll?: boolean;
 }
 
-/** One line of a worker, with its time. */
+/** One log line of a worker, with its timestamp. */
 export interface TaskLine {
-  /** RFC 3339, as the node wrote it. */
+  /** RFC 3339, as written by the Kubernetes node. */
   readonly at: string;
   readonly pod: string;
   readonly taskId?: string;
@@ -29,14 +31,17 @@ export function stepOf(taskId: string, { given }: WantedTasks): number | undefin
   return given?.get(taskId) ?? decodeTaskId(taskId)?.step;
 }
 
-/** Where a given id may stand: as `task[id]` in Celery's lines, in the JSON of our workers, or anywhere if it is a UUID. */
+/**
+ * Matches where a client id may appear: as `task[id]` in Celery's lines, in the JSON of Node workers, or anywhere if it
+ * is a UUID.
+ */
 const idPlaces = /\w\[([^[\]]+)\]|"taskId":"([^"]+)"|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 
 const levels = ['debug', 'info', 'warn', 'error'] as const;
 
 /**
- * Finds the lines of some tasks in the log of one pod. Workers for TypeScript write JSON with the id of the task. Celery
- * writes text that contains it, and lets the lines of a traceback follow.
+ * Node workers log JSON with the id of the task. Celery logs text that contains the id, followed by continuation lines
+ * such as a traceback.
  */
 export class TaskLines {
   readonly #pod: string;
@@ -52,13 +57,15 @@ export class TaskLines {
     this.#anyId = new RegExp(`${run.slice(0, 8)}-${run.slice(8)}-8[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}`);
   }
 
-  /** Reads a line that begins with its time, as `timestamps=true` gives it. Undefined for a line of another task. */
+  /**
+   * Parses a line that begins with a timestamp, as with `timestamps=true`. Returns undefined if the filter excludes it.
+   */
   read(line: string): TaskLine | undefined {
     const space = line.indexOf(' ');
     const [at, text] = space === -1 ? ['', line] : [line.slice(0, space), line.slice(space + 1)];
     const continues = !beginsMessage(text);
     const taskId = this.#givenIdIn(text) ?? this.#anyId.exec(text)?.[0] ?? (continues ? this.#open : undefined);
-    // A line of JSON is a whole message. Plain text after it, as of `console.log`, may be of any task.
+    // A JSON line is a complete message. Plain text after it, as from `console.log`, may belong to any task.
     this.#open = text.startsWith('{') ? undefined : taskId;
     if (!this.#wants(taskId)) return undefined;
     return { at, pod: this.#pod, ...(taskId === undefined ? {} : { taskId }), entry: entryOf(text, this.#pod) };

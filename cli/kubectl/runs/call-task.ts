@@ -1,3 +1,4 @@
+// The `kubectl arpeggio call` command: runs a single task as a Workflow, waits for it, and prints its result.
 import { parseJson } from '#core/base/json-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
@@ -22,12 +23,12 @@ const forms = {
   kwargs: { opens: '{', wanted: `an object in JSON, such as '{"to": "ada"}'` },
 } as const;
 
-/** `call`: one task as a Workflow. Its result goes to stdout, everything else to stderr. */
+/** The result goes to stdout, and everything else to stderr. */
 export async function callTask(call: Call): Promise<number> {
   const { client, namespace } = call.cluster;
   const draft = { apiVersion, kind: 'Workflow', metadata: { generateName: 'call-', namespace }, spec: specOf(call) };
   const object = draft as unknown as KubeObject;
-  // A wrong -o is refused before there is a Workflow.
+  // Rejects an invalid `-o` before the Workflow is created.
   formatOf(call);
   await assertSomeQueue(call);
   const workflow = await createObject<Workflow & KubeObject>(client, resources.workflows, object, 'Strict');
@@ -41,7 +42,9 @@ export async function callTask(call: Call): Promise<number> {
   return code;
 }
 
-/** The usual cause is a forgotten `-n`, and the Workflow would wait for ever. */
+/**
+ * Fails if the namespace has no TaskQueue. The usual cause is a forgotten `-n`, and the Workflow would wait forever.
+ */
 async function assertSomeQueue({ cluster: { client, namespace } }: Call): Promise<void> {
   const listed = await listObjects(client, { resource: resources.taskQueues, namespace }).catch((error: unknown) => {
     if (!isKubeError(error, 'Forbidden')) throw error;

@@ -1,3 +1,5 @@
+// Reads and lists CanvasRuns for `kubectl arpeggio`. A CanvasRun is the run of a canvas that a Celery client sent and
+// that has no Workflow object. The data API serves it from Redis.
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -9,7 +11,7 @@ import { readObject } from '#io/kube/verbs.ts';
 import type { Call } from '../call.ts';
 import { failureText } from '../failure-text.ts';
 
-/** A Workflow, or a run in Redis that the data API serves with the same fields. */
+/** A Workflow, or a CanvasRun, which has the same fields. */
 export type Run = Workflow & KubeObject;
 
 export const canvasRuns: Resource = {
@@ -17,23 +19,23 @@ export const canvasRuns: Resource = {
   keepsNumberText: true,
 };
 
-/** Reads a canvas by the name of its Workflow, which it may not have yet. Undefined if there is no such run. */
+/** Reads a CanvasRun, or its Workflow if it has been promoted. Returns undefined if there is no such run. */
 export async function readCanvasRun(
   call: Pick<Call, 'cluster'>,
   name: string,
   namespace: string,
 ): Promise<Run | undefined> {
   const { client } = call.cluster;
-  // In this order, because a run leaves the data API only after its Workflow exists.
+  // The CanvasRun is read first, because it disappears from the data API only after its Workflow exists.
   const inRedis = await readObject<Run>(client, canvasRuns, { namespace, name });
   return inRedis ?? readObject<Run>(client, resources.workflows, { namespace, name });
 }
 
 export interface RunChoice {
-  /** Undefined for all. */
+  /** Undefined for all namespaces. */
   readonly namespace: string | undefined;
   readonly most: number;
-  /** Default: live runs, then failures, then successes. */
+  /** Without a selector, active runs come first, then failed ones, then successful ones. */
   readonly fieldSelector?: string;
 }
 
@@ -44,7 +46,7 @@ export interface FoundRuns {
 
 const pageSize = 500;
 
-/** The newest runs without a Workflow. None if the data API does not list them; then a warning may say so. */
+/** Lists the newest CanvasRuns. If the data API fails, returns those read so far and may print a warning. */
 export async function listCanvasRuns(call: Call, { namespace, most, fieldSelector }: RunChoice): Promise<FoundRuns> {
   const runs: Run[] = [];
   const path = collectionPath(canvasRuns, namespace);
@@ -63,17 +65,21 @@ export async function listCanvasRuns(call: Call, { namespace, most, fieldSelecto
   return { runs, hasMore: after !== undefined };
 }
 
-/** One command may ask several times. */
+/** The invocations that have printed the warning, since one command may make several requests. */
 const warned = new WeakSet<Call>();
 
-/** Says once why runs without a Workflow cannot be read, but only where there may be some. Throws what is no `KubeError`. */
+/**
+ * Warns once that CanvasRuns cannot be read, but only if some TaskQueue could have any. Rethrows errors other than
+ * `KubeError`.
+ */
 export async function warnOfUnread(call: Call, error: unknown, namespace: string | undefined): Promise<void> {
   if (!isKubeError(error)) throw error;
   if (warned.has(call)) return;
   warned.add(call);
   const scope = { resource: resources.taskQueues, ...(namespace === undefined ? {} : { namespace }) };
   const listed = await listObjects<TaskQueue & KubeObject>(call.cluster.client, scope).catch(() => undefined);
-  // Without `workflowAfter` only a crowd of canvases lacks Workflows, which is no reason to ask everybody for the data API.
+  // Without `workflowAfter`, canvases lack Workflows only during a burst. That does not justify warning every user who
+  // has no data API.
   const isMissing = error.code === 'NotFound';
   const mayHaveSome = ({ spec }: TaskQueue): boolean =>
     (isMissing ? spec.canvases?.workflowAfter : spec.canvases) !== undefined;

@@ -1,3 +1,5 @@
+// Applies a spec change, such as cancel, retry or suspend, to a Workflow or a CanvasRun. A CanvasRun is first promoted
+// to a Workflow if the change needs one.
 import { setTimeout as pause } from 'node:timers/promises';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -12,12 +14,12 @@ import { hasEnded, readAgain } from './follow-run.ts';
 
 const [pauseMs, patienceMs] = [200, 30_000];
 
-/** What can change in the spec of a run that has no Workflow. */
+/** The spec fields that can change in a CanvasRun. */
 const changesInRedis: ReadonlySet<string> = new Set(['cancel', 'retryFailed']);
 
 /**
- * Changes fields of a run's spec. A run in Redis gets its Workflow first if the change needs one. Otherwise the operator
- * is asked for the change, and this resolves when the run shows it.
+ * For a CanvasRun that is not promoted, the change is a request to the operator, and this resolves once the run
+ * reflects it.
  */
 export async function changeRun(call: Call, run: Workflow, spec: object): Promise<void> {
   const isForRedis = isCanvasRun(run) && Object.keys(spec).every((key) => changesInRedis.has(key));
@@ -26,22 +28,22 @@ export async function changeRun(call: Call, run: Workflow, spec: object): Promis
   if (!isForRedis || !isDone(now)) await patchSpec(call.cluster.client, resources.workflows, now, spec);
 }
 
-/** The Workflow of a run. The operator is asked to create it if there is none. */
+/** Returns the Workflow of a run. Asks the operator to create it if there is none. */
 export async function promoted(call: Call, run: Workflow): Promise<Workflow> {
   return isCanvasRun(run) ? ask(call, run, { promote: true }, () => false) : run;
 }
 
-/** A run that has ended by itself needs no cancel. */
+/** Whether the run reflects the change. A run that has already ended needs no cancel. */
 function shows(run: Workflow, spec: object): boolean {
   const [asked, has] = [fieldsOf(spec), fieldsOf(run.spec)];
   if (asked['retryFailed'] !== undefined) return Number(has['retryFailed'] ?? 0) >= Number(asked['retryFailed']);
   return has['cancel'] === true || hasEnded(run);
 }
 
-/** Resolves to the run when the operator has done it, or when the run has got its Workflow. */
+/** Patches a CanvasRun, and polls until the operator has applied the change or the run has a Workflow. */
 async function ask(call: Call, run: Workflow, spec: object, isDone: (seen: Workflow) => boolean): Promise<Workflow> {
   await patchSpec(call.cluster.client, canvasRuns, run, spec).catch((error: unknown) => {
-    // It has got its Workflow since it was read.
+    // The run was promoted after it was read.
     if (!isKubeError(error, 'NotFound')) throw error;
   });
   const untilMs = performance.now() + patienceMs;

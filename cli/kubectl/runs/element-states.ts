@@ -1,13 +1,15 @@
+// Computes the state of every element of a run's canvas (tasks, chains, groups, chords and maps) from the Workflow's
+// status and the tasks that the data API lists. `kubectl arpeggio get` and `watch` draw their tree from it.
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import type { StepFailure, StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 
-/** What is known of one element of a canvas. */
+/** The observed state of one element of a canvas. */
 export interface SeenElement extends Partial<Omit<StepStatus, 'id' | 'path' | 'name' | 'task' | 'state'>> {
   readonly state: string;
-  /** Of a task that failed: type and message. */
+  /** The error type and message, if the task failed. */
   readonly error?: string;
-  /** From the moment when a worker began its first task until its last one ended, or until now. */
+  /** The time from the start of the element's first task to the end of its last one, or until now. */
   readonly spentMs?: number;
 }
 export type SeenElements = ReadonlyMap<string, SeenElement>;
@@ -15,12 +17,15 @@ export type SeenElements = ReadonlyMap<string, SeenElement>;
 export interface RunSeen {
   readonly graph: GraphElement;
   readonly status: WorkflowStatus;
-  /** From the data API. Empty where that is not there or not permitted. */
+  /** From the data API. Empty if it is not installed or denies access. */
   readonly tasks: readonly WorkflowTaskFields[];
   readonly nowMs: number;
 }
 
-/** The state of each element, by its path. Status lists a hundred tasks; composites follow from what is below them. */
+/**
+ * Returns the state of each element, by its path. The status lists up to a hundred tasks. The state of a composite
+ * element is derived from its children.
+ */
 export function elementStates({ graph, status, tasks, nowMs }: RunSeen): SeenElements {
   const seen = new Map<string, SeenElement>();
   for (const [path, members] of Map.groupBy(tasks, ({ path }) => path)) seen.set(path, joined(members, nowMs));
@@ -41,7 +46,7 @@ function note(
   seen.set(path, { ...known, error: message === undefined ? type : `${type}: ${message}` });
 }
 
-/** Several members of a map are shown as one. */
+/** Merges the members of a map, which share a path, into one state. */
 function joined(members: readonly WorkflowTaskFields[], nowMs: number): SeenElement {
   const begun = members.flatMap(({ startedAt }) => (startedAt === undefined ? [] : [Date.parse(startedAt)]));
   const ended = members.map(({ finishedAt }) => (finishedAt === undefined ? nowMs : Date.parse(finishedAt)));
@@ -57,7 +62,7 @@ function joined(members: readonly WorkflowTaskFields[], nowMs: number): SeenElem
 
 export const handlerRoles: ReadonlySet<string> = new Set(['link', 'linkError', 'finally']);
 
-/** Gives each element without a row of its own the state that its members have together. */
+/** Gives each element that has no status row the combined state of its children. */
 function derive(element: GraphElement, seen: Map<string, SeenElement>, usual: string | undefined): string | undefined {
   const below = element.children.map((child) => {
     const isHandler = handlerRoles.has(child.role);
@@ -72,18 +77,21 @@ function derive(element: GraphElement, seen: Map<string, SeenElement>, usual: st
   return state;
 }
 
-/** The state of the elements that have no row. */
+/** Returns the default state for children that have no status row. */
 function usualWithin(around: SeenElement | undefined, usual: string | undefined): string | undefined {
   if (around === undefined) return usual;
   return around.state === 'Skipped' || around.state === 'PassedOver' || hadNoMembers(around) ? 'Skipped' : usual;
 }
 
-/** Whether this is a map that has ended without any item. */
+/** Whether this is a map that succeeded with no items. */
 export function hadNoMembers({ state, progress }: SeenElement): boolean {
   return state === 'Succeeded' && progress === '0/0';
 }
 
-/** An element that gave up has a row among the failures. Until then the failures of its members are allowed. */
+/**
+ * Counts a failed member as succeeded if the element has `maxFailures`. Once the element aborts, it has its own entry
+ * among the failures.
+ */
 function countedAs(
   state: string | undefined,
   { hasMaxFailures }: GraphElement,
@@ -94,7 +102,7 @@ function countedAs(
     : state;
 }
 
-/** What decides first. */
+/** In order of precedence: if any member has one of these states, the first match is the combined state. */
 const deciding = ['Failed', 'Lost', 'Cancelled', 'Running', 'Retrying', 'Queued', 'Scheduled', 'Held'];
 const good: ReadonlySet<string> = new Set(['Succeeded', 'Continued', 'PassedOver']);
 

@@ -1,3 +1,4 @@
+// Polls a Workflow or CanvasRun until it ends, for the commands of `kubectl arpeggio` that wait for a run.
 import { setTimeout as pause } from 'node:timers/promises';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -16,8 +17,8 @@ export { hasEnded };
 const pauseMs = 1_000;
 
 /**
- * Reads a run again and again until it has ended, or until the signal is aborted. A cluster that does not answer for a
- * while ends nothing. Throws `Unusable` if the Workflow is deleted.
+ * Yields the run after each poll, until it has ended or the signal is aborted. Transient API errors are ignored. Throws
+ * `Unusable` if the Workflow is deleted.
  */
 export async function* followRun(call: Call, workflow: Workflow): AsyncGenerator<Workflow> {
   const { signal } = call;
@@ -35,7 +36,7 @@ export async function* followRun(call: Call, workflow: Workflow): AsyncGenerator
   }
 }
 
-/** A run in Redis may get its Workflow at any time, which has another UID. */
+/** Reads the current state of a run. A CanvasRun may be promoted at any time, and its Workflow has a different UID. */
 export async function readAgain(call: Call, run: Workflow): Promise<Workflow> {
   const { name, namespace, uid } = run.metadata;
   if (isCanvasRun(run)) {

@@ -14,7 +14,9 @@ import type { Column } from '../table.ts';
 import { factsOf } from './read-run.ts';
 import { runView, tookText } from './run-view.ts';
 
-/** `get`: one run as a tree, or all runs with what they wait for. */
+/**
+ * The `kubectl arpeggio get` command: shows each named run as a tree, or a table of all runs with what they wait for.
+ */
 export async function getRuns(call: Call): Promise<number> {
   if (call.words.length === 0) return showRuns(call);
   const workflows: Workflow[] = [];
@@ -30,10 +32,10 @@ export async function getRuns(call: Call): Promise<number> {
   return outcomes.Succeeded;
 }
 
-/** A table shows at most so many runs without a Workflow. There may be thousands a minute. */
+/** Maximum number of CanvasRuns in the table. There may be thousands per minute. */
 const mostInTable = 500;
 
-/** The newest run stands last, next to the prompt. */
+/** The newest run comes last, next to the prompt. */
 async function showRuns(call: Call): Promise<number> {
   const isTable = (formatOf(call) ?? 'wide') === 'wide';
   const { runs, hasMore } = await listRuns(call, { most: isTable ? mostInTable : Infinity });

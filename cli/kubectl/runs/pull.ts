@@ -1,3 +1,5 @@
+// The `kubectl arpeggio pull` command: saves the spec of a run and the results of its successful tasks to a file, from
+// which `arpeggio run --from` continues the run locally.
 import { closeSync, fchmodSync, fstatSync, openSync, writeFileSync } from 'node:fs';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { urlKey } from '#core/celery/large-value.ts';
@@ -13,10 +15,9 @@ import { outcomes } from '../outcome.ts';
 import { taskPages, type WorkflowTask } from './read-run.ts';
 import { readResult } from './stored-result.ts';
 
-/** More results would take minutes, one by one. */
+/** Each result takes one request, so more would take minutes. */
 const mostResults = 5_000;
 
-/** `pull`: writes a run into a file, from which `arpeggio run --from` goes on in one process. */
 export async function pullRun(call: Call): Promise<number> {
   const workflow = await findWorkflow(call, call.words[0] ?? '@latest');
   const { name, labels } = workflow.metadata;
@@ -44,7 +45,7 @@ export async function pullRun(call: Call): Promise<number> {
   return outcomes.Succeeded;
 }
 
-/** Results are data: nobody else may read them. */
+/** Writes the file so that only its owner can read it, because results may be confidential. */
 function write({ terminal }: Call, path: string, text: string): void {
   if (path === '-') {
     terminal.out(text);
@@ -52,7 +53,7 @@ function write({ terminal }: Call, path: string, text: string): void {
   }
   try {
     const file = openSync(path, 'w', 0o600);
-    // A file that was there before keeps its mode otherwise.
+    // An existing file would otherwise keep its mode.
     if (fstatSync(file).isFile()) fchmodSync(file, 0o600);
     writeFileSync(file, text);
     closeSync(file);
@@ -68,7 +69,7 @@ async function pulledResult(
 ): Promise<PulledResult | undefined> {
   if (taskId === undefined) return undefined;
   const found = await readResult(cluster, metadata.namespace, taskId);
-  // A reference leads to the object store of the cluster, which this machine may not read.
+  // Skips results that refer to large values, which are in an object store that this machine may be unable to read.
   if (found.state !== 'Found' || stringifyJson(found.value).includes(urlKey)) return undefined;
   return { step, member, path, task, result: found.value };
 }

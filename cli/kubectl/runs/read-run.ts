@@ -1,3 +1,5 @@
+// Reads the individual tasks of a run from the data API, and collects everything else that `kubectl arpeggio` needs to
+// display the run.
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -9,7 +11,7 @@ import { surroundingsOf } from '../objects.ts';
 import type { RunFacts } from './run-view.ts';
 import { stoppingPodsOf } from './stopping-pods.ts';
 
-/** What lies in Redis, as the data API serves it. */
+/** The resources that the data API serves from Redis. */
 export const dataResources = {
   workflowTasks: { group: dataApiGroup, version: dataApiVersion, plural: 'workflowtasks', kind: 'WorkflowTask' },
   taskResults: { group: dataApiGroup, version: dataApiVersion, plural: 'taskresults', kind: 'TaskResult' },
@@ -18,10 +20,10 @@ export const dataResources = {
   cacheEntries: { group: dataApiGroup, version: dataApiVersion, plural: 'cacheentries', kind: 'CacheEntry' },
 } as const satisfies Record<string, Resource>;
 
-/** More of a run than this is shown by its counts. */
+/** The page size for tasks. Beyond the first page, the view of a run shows only counts. */
 const mostTasks = 500;
 
-/** A Workflow with its tasks and what is around it. */
+/** Reads the tasks of a Workflow, and the queues, pools and pods that explain why it waits. */
 export async function factsOf(call: Call, workflow: Workflow): Promise<RunFacts> {
   const [tasks, around, stoppingPods] = await Promise.all([
     tasksOf(call, workflow),
@@ -33,7 +35,7 @@ export async function factsOf(call: Call, workflow: Workflow): Promise<RunFacts>
 
 export type WorkflowTask = WorkflowTaskFields & KubeObject;
 
-/** What tasks are selected by: `state`, `path`, `name` and `task`. */
+/** The fields by which the data API selects and orders tasks. */
 export type TaskFields = Readonly<Partial<Record<'state' | 'path' | 'name' | 'task' | 'order', string>>>;
 
 function taskQuery({ metadata }: Workflow, fields: TaskFields): string {
@@ -42,7 +44,7 @@ function taskQuery({ metadata }: Workflow, fields: TaskFields): string {
     .join(',');
 }
 
-/** The tasks of a run that have these fields, page by page, in the order of spec. */
+/** Yields the tasks of a run that match the selector, page by page, by default in the order of the spec. */
 export async function* taskPages(
   { cluster, signal }: Call,
   workflow: Workflow,
@@ -62,8 +64,8 @@ export async function* taskPages(
 }
 
 /**
- * The first tasks of a run. Empty where the data API is not installed, does not answer, or shows the caller nothing: then status
- * tells most of it.
+ * Returns the first page of a run's tasks, failed ones first. Empty if the data API is not installed, does not respond
+ * or denies access. The Workflow's status then still has most of the information.
  */
 export async function tasksOf(call: Call, workflow: Workflow): Promise<readonly WorkflowTask[]> {
   try {

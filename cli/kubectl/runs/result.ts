@@ -1,3 +1,4 @@
+// The `kubectl arpeggio result` command: prints the return value of a run, or of one of its steps, as JSON on stdout.
 import { plainJson } from '#core/base/plain-text.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { Unusable } from '../../exit-code.ts';
@@ -10,12 +11,11 @@ import type { WorkflowTask } from './read-run.ts';
 import { isCalled, isOfRow, noSuchStep, stepTasks } from './step-tasks.ts';
 import { readResult } from './stored-result.ts';
 
-/** They are read one by one. */
+/** Limited because each result takes one request. */
 const mostResults = 5_000;
 
-/** `result`: what a run or one of its steps returned, as JSON on stdout. */
 export async function showResult(call: Call): Promise<number> {
-  // A wrong -o is refused whatever the result is.
+  // Rejects an invalid `-o` even if the result is a scalar, which ignores the format.
   formatOf(call);
   const [name = '@latest', step] = call.words;
   const workflow = await findWorkflow(call, name);
@@ -42,17 +42,17 @@ async function resultOfRun(call: Call, workflow: Workflow): Promise<unknown> {
   return storedResult(call, namespace, status.resultTaskId);
 }
 
-/** All of it or nothing: a part of a list would pass for the whole. */
+/** Returns all results of a step or fails, because a partial list would be mistaken for the complete one. */
 async function resultOfStep(call: Call, workflow: Workflow, step: string): Promise<unknown> {
   const tasks = await tasksInOrder(call, workflow, step);
   const rows = (workflow.status?.steps ?? []).filter((row) => isCalled(row, step));
   if (tasks.length + rows.length === 0) throw await noSuchStep(call, workflow, step);
   if (rows.some(({ task }) => task === undefined))
     throw new Unusable(`${step} is a map with several steps for each item; name one of them`);
-  // A map has no tasks before it begins, and none if it has no items.
+  // A map has no tasks before it starts, or if it has no items.
   const absent = rows.find((row) => row.progress !== '0/0' && !tasks.some((task) => isOfRow(task, row)));
   if (absent !== undefined) throw noResult(absent);
-  // A map has a list of results, also if it has one member.
+  // The result of a map is a list, even with one member.
   const isList = tasks.length !== 1 || tasks.some(({ member }) => member !== undefined);
   const ids = tasks.map((task) => (isList && task.state === 'PassedOver' ? null : resultIdOf(task)));
   const { namespace } = workflow.metadata;

@@ -1,3 +1,5 @@
+// Renders the canvas of a run as a text tree with the state, progress and error of each element, for `kubectl arpeggio
+// get` and `watch`.
 import { durationText } from '#core/base/duration-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { rowText, type GraphElement } from '#core/canvas/graph-element.ts';
@@ -10,14 +12,14 @@ import { skipCauses } from './skip-causes.ts';
 
 export interface TreeLook {
   readonly style: Terminal['style'];
-  /** Lines at most. Wide groups are folded until the tree fits. */
+  /** Maximum number of lines. Wide groups are collapsed until the tree fits. */
   readonly mostLines: number;
 }
 
 const widestLabel = 56;
 const urgency: Readonly<Record<string, number>> = { Failed: 4, Lost: 4, Running: 3, Retrying: 3, Queued: 2, Held: 1 };
 
-/** The canvas as a tree, with the state of each element in words. */
+/** Returns the lines of the tree. */
 export function runTree(graph: GraphElement, seen: SeenElements, { style, mostLines }: TreeLook): readonly string[] {
   const rows = fittingRows(graph, mostLines, ({ path }) => urgency[seen.get(path)?.state ?? ''] ?? 0);
   const labels = rows.map(labelOf);
@@ -41,7 +43,7 @@ function labelOf({ lead, element, hidden = 0 }: TreeRow): string {
   return element === undefined ? `${lead}… ${hidden} more` : `${lead}  ${rowText({ ...element, details: [] })}`;
 }
 
-/** What a person needs beside the word of the state. */
+/** Returns the details that are printed after the name of the state. */
 function detailsOf(shown: SeenElement, skipCause: string | undefined): readonly string[] {
   const { progress, attempt = 0, spentMs, error, lastError } = shown;
   const texts = [
@@ -57,7 +59,7 @@ function detailsOf(shown: SeenElement, skipCause: string | undefined): readonly 
   return texts.filter((text) => text !== undefined).map(plainLine);
 }
 
-/** The progress of a map counts these members too. */
+/** The counts of failed and cancelled members, which the progress of a map includes. */
 function badEndsOf({ failed, cancelled }: SeenElement): readonly string[] {
   return Object.entries({ failed, cancelled }).flatMap(([word, count]) =>
     count === undefined ? [] : `${count} ${word}`,
@@ -66,7 +68,7 @@ function badEndsOf({ failed, cancelled }: SeenElement): readonly string[] {
 
 const inPod = ({ worker }: SeenElement): string | undefined => (worker === undefined ? undefined : `in pod ${worker}`);
 
-/** What a state means for somebody who sees it for the first time. */
+/** Explains each state to a user who sees it for the first time. */
 const meanings: Readonly<Record<string, (shown: SeenElement) => string | undefined>> = {
   Queued: ({ queue }) => `waits for a worker${queue === undefined ? '' : ` in queue ${queue}`}`,
   Held: () => 'due, and not sent yet',
@@ -78,7 +80,7 @@ const meanings: Readonly<Record<string, (shown: SeenElement) => string | undefin
   PassedOver: () => 'its condition was false, or a task ended its chain',
 };
 
-/** `188 Succeeded, 4 Waiting` */
+/** Summarises the states of collapsed elements, as in `188 Succeeded, 4 Waiting`. */
 function countedStates(elements: readonly GraphElement[], seen: SeenElements): string {
   const states = Map.groupBy(elements, ({ path }) => seen.get(path)?.state ?? '');
   return [...states]
@@ -87,7 +89,7 @@ function countedStates(elements: readonly GraphElement[], seen: SeenElements): s
     .join(', ');
 }
 
-/** The task that took longest, where times are known of more than one. */
+/** Returns the path of the task that took longest, if the durations of at least two are known. */
 function slowest(graph: GraphElement, seen: SeenElements): string | undefined {
   const leaves = leavesOf(graph).flatMap(({ path }) => {
     const { spentMs } = seen.get(path) ?? {};

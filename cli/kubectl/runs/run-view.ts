@@ -1,3 +1,5 @@
+// Renders one run for `kubectl arpeggio get` and `watch`: a summary line, the tree of its canvas, and an explanation of
+// what it waits for.
 import { durationText } from '#core/base/duration-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
@@ -13,12 +15,12 @@ import { inTypedContext, type Destination } from '../typed-context.ts';
 import { elementStates } from './element-states.ts';
 import { runTree } from './run-tree.ts';
 
-/** All that was read about one run. */
+/** Everything that was read from the cluster about one run. */
 export interface RunFacts {
   readonly workflow: Workflow;
   readonly tasks: readonly WorkflowTaskFields[];
   readonly around: Surroundings;
-  /** A suggested command goes to the same cluster. */
+  /** The cluster flags that the user typed, so that a suggested command targets the same cluster. */
   readonly destination?: Destination;
 }
 
@@ -28,7 +30,7 @@ export interface ViewLook {
   readonly nowMs: number;
 }
 
-/** How one run is shown: a line about the whole, the tree, and what it waits for. */
+/** Returns the lines to print. The tree is omitted if the spec is invalid. */
 export function runView(
   { workflow, tasks, around, destination = { options: {} } }: RunFacts,
   { style, mostLines, nowMs }: ViewLook,
@@ -45,7 +47,7 @@ export function runView(
   return [head, ...runTree(graph, seen, { style, mostLines: mostLines - why.length - 1 }), ...why];
 }
 
-/** `Why: …` and `Try: …`, each in a line of its own, so that a script or a person finds them. */
+/** Formats `Why: …` and `Try: …` on separate lines, so that scripts and users find them easily. */
 export function whyLines(why: Why, style: Terminal['style']): readonly string[] {
   return partsOf(why).flatMap(({ sentence, command }, at) => [
     `${style('bold', at === 0 ? 'Why:' : 'Also:')} ${plainLine(sentence)}`,
@@ -65,13 +67,13 @@ function amounts({ status = {} }: Workflow, nowMs: number): readonly string[] {
   ];
 }
 
-/** From earlier runs with the same steps. */
+/** Formats the remaining time, which is estimated from earlier runs with the same steps. */
 function leftText(expectedEnd: string, nowMs: number): string {
   const leftMs = Date.parse(expectedEnd) - nowMs;
   return leftMs <= 0 ? 'takes longer than usual' : `ends in about ${durationText(leftMs)}`;
 }
 
-/** How long it took, or has taken so far. */
+/** Formats how long the run took, or has taken so far. */
 export function tookText(status: NonNullable<Workflow['status']>, nowMs: number): string | undefined {
   const { startedAt, finishedAt, duration } = status;
   if (startedAt === undefined) return undefined;

@@ -1,3 +1,5 @@
+// The `kubectl arpeggio failures` command: prints a table of what failed in a run, with one row for each task or map
+// item.
 import { cutText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -21,7 +23,6 @@ const columns: readonly Column<FailureRow>[] = [
   { title: 'ERROR', of: ({ errorType, errorMessage }) => [errorType, errorMessage].filter(Boolean).join(': ') },
 ];
 
-/** `failures`: what failed in a run, one row for each item. */
 export async function showFailures(call: Call): Promise<number> {
   const isWide = formatOf(call) === 'wide';
   const workflow = await findWorkflow(call, call.words[0] ?? '@latest');
@@ -49,7 +50,10 @@ async function rowsOfTasks(call: Call, workflow: Workflow): Promise<readonly Fai
   );
 }
 
-/** The data API lists only tasks, and not a map that got no list or an element that gave up. */
+/**
+ * Takes the failures of composite elements from the status, such as a map that got no list or an element that aborted.
+ * The data API lists only tasks.
+ */
 function rowsOfElements({ status }: Workflow): readonly FailureRow[] {
   return (status?.failures ?? [])
     .filter(({ task }) => task === undefined)
@@ -61,7 +65,7 @@ function rowsOfElements({ status }: Workflow): readonly FailureRow[] {
 
 const mostValueCharacters = 40;
 
-/** Leaves room for the error. */
+/** Truncates the item's value, to leave space for the error column. */
 function withShortValue(row: FailureRow): FailureRow {
   const { value = '' } = row;
   return value.length <= mostValueCharacters ? row : { ...row, value: `${cutText(value, mostValueCharacters)}…` };

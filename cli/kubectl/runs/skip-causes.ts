@@ -1,7 +1,9 @@
+// Explains why elements of a run are `Skipped`, for the tree that `kubectl arpeggio get` prints: a dependency failed, a
+// condition was false, a map had no items, and so on.
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 import { handlerRoles, hadNoMembers, type SeenElements } from './element-states.ts';
 
-/** For each element by its path, why it did not run if its state is `Skipped`. */
+/** Maps the path of each element to the explanation that is shown if its state is `Skipped`. */
 export function skipCauses(graph: GraphElement, seen: SeenElements): ReadonlyMap<string, string> {
   const causes = new Map<string, string>();
   const visit = (element: GraphElement, cause: string): void => {
@@ -14,7 +16,10 @@ export function skipCauses(graph: GraphElement, seen: SeenElements): ReadonlyMap
 
 const passedOver = 'an element around it was passed over';
 
-/** Status has no row for a chain, group or chord that was passed over. Without any failure, that is the only cause left. */
+/**
+ * The default explanation. The status has no row for a chain, group or chord that was passed over, so that is the only
+ * possible cause if nothing failed.
+ */
 function causeInRun(seen: SeenElements): string {
   const states = new Set([...seen.values()].map(({ state }) => state));
   if (states.has('Cancelled')) return 'something that it needs failed or was cancelled';
@@ -28,7 +33,7 @@ const whyGivenUp = [
   ['ResultTooLarge', 'the results around it were too large already'],
 ] as const;
 
-/** Undefined if the child has the cause of the element around it. */
+/** Returns undefined if the child inherits the explanation of its parent. */
 function causeWithin({ path }: GraphElement, { role }: GraphElement, seen: SeenElements): string | undefined {
   const around = seen.get(path);
   if (handlerRoles.has(role)) return 'it was not called';

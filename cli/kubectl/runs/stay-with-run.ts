@@ -1,4 +1,7 @@
-/** `--watch`, `--logs` and `--wait`, which every command has that starts or steers a run. */
+// Implements `--watch`, `--logs` and `--wait`, with which the `kubectl arpeggio` commands that start or change a run
+// can wait until it ends.
+
+/** Whether one of these flags is set. */
 
 import type { Workflow } from '#core/resources/workflow.ts';
 import { isSet, type Call } from '../call.ts';
@@ -9,7 +12,7 @@ export function isStaying(call: Call): boolean {
   return ['watch', 'logs', 'wait'].some((flag) => isSet(call, flag));
 }
 
-/** Follows the run to its end, in the way that the flags ask for. Resolves to the exit code for its outcome. */
+/** Follows the run to its end, in the way that the flags select. Resolves to the exit code for its outcome. */
 export function stayWithRun(call: Call, workflow: Workflow): Promise<number> {
   if (isSet(call, 'watch')) return watchWorkflow(call, workflow);
   return isSet(call, 'logs') ? followLogs(call, workflow) : waitForRun(call, workflow);

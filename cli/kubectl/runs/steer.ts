@@ -1,3 +1,5 @@
+// The `retry`, `cancel`, `suspend`, `resume` and `promote` commands of `kubectl arpeggio`. Each looks up and validates
+// all named objects first, and then patches their specs.
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { nextRound } from '#core/why/next-round.ts';
@@ -16,7 +18,7 @@ import { isStaying, stayWithRun } from './stay-with-run.ts';
 
 const nothingToRetry: ReadonlySet<string | undefined> = new Set(['Succeeded', 'Invalid', 'SpecChanged', 'DataLost']);
 
-/** `retry`: runs again what failed, was lost or was cancelled. */
+/** `retry`: reruns the tasks that failed, were lost or were cancelled. */
 export async function retryRuns(call: Call): Promise<number> {
   const given = textOption(call, 'deadline');
   const asked = given === undefined ? {} : { deadline: given === 'none' ? null : given };
@@ -58,7 +60,7 @@ interface Change {
   readonly spec: object;
 }
 
-/** Changes nothing if one of several runs cannot be changed. */
+/** Applies a change to each named run. Changes nothing if any of them fails validation. */
 async function steerRuns(call: Call, changeOf: (workflow: Workflow) => Change): Promise<number> {
   const changes: (Change & { readonly workflow: Workflow })[] = [];
   for (const name of atLeastOne(call)) {
@@ -78,7 +80,10 @@ async function steerRuns(call: Call, changeOf: (workflow: Workflow) => Change): 
   return stayWithEach(call, names);
 }
 
-/** One after the other, if the flags ask for it. The exit code is the outcome of the first that did not succeed. */
+/**
+ * Waits for the runs one after another, if a flag asks for it. The exit code is that of the first run that did not
+ * succeed.
+ */
 async function stayWithEach(call: Call, names: readonly string[]): Promise<number> {
   const codes: number[] = [];
   for (const name of isStaying(call) ? names : []) {
@@ -89,7 +94,7 @@ async function stayWithEach(call: Call, names: readonly string[]): Promise<numbe
   return codes.find((code) => code !== outcomes.Succeeded) ?? outcomes.Succeeded;
 }
 
-/** `suspend`: sends nothing more of a run; `queue/NAME` and `pool/NAME` are paused. */
+/** `suspend`: stops sending the tasks of a run. `queue/NAME` and `pool/NAME` are paused. */
 export async function suspendObjects(call: Call): Promise<number> {
   return hold(call, true);
 }
@@ -124,12 +129,12 @@ async function hold(call: Call, isHeld: boolean): Promise<number> {
   return outcomes.Succeeded;
 }
 
-/** A run without a Workflow is never suspended. */
+/** A CanvasRun is never suspended, so resuming one does nothing. */
 async function holdRun(call: Call, run: Workflow, isHeld: boolean): Promise<void> {
   if (isHeld || !isCanvasRun(run)) await changeRun(call, run, { suspend: isHeld });
 }
 
-/** `promote`: has the operator create the Workflow of runs that live in Redis, and waits until it exists. */
+/** `promote`: asks the operator to create the Workflows of CanvasRuns, and waits until they exist. */
 export async function promoteRuns(call: Call): Promise<number> {
   const runs: Workflow[] = [];
   for (const name of atLeastOne(call)) runs.push(await findWorkflow(call, name));
@@ -155,7 +160,7 @@ const prefixes: ReadonlyMap<string, Kind> = new Map([
   ['awft', 'template'],
 ]);
 
-/** `nightly` is a Workflow; `queue/mail` and `pool/gpu` say what they are. */
+/** Parses `KIND/NAME`, such as `queue/mail` or `pool/gpu`. A bare name refers to a Workflow. */
 export function namedObject(word: string): { readonly kind: Kind; readonly name: string } {
   const slash = word.indexOf('/');
   if (slash === -1) return { kind: 'workflow', name: word };

@@ -1,3 +1,4 @@
+// Resolves the STEP argument of `kubectl arpeggio logs` and `result` to the tasks of that step, through the data API.
 import type { Workflow } from '#core/resources/workflow.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Call } from '../call.ts';
@@ -9,17 +10,17 @@ interface Place {
   readonly task?: string;
 }
 
-/** People call a step by its name, its task or its place. */
+/** A user may refer to a step by its name, its task or its path in the spec. */
 export function isCalled({ name, task, path }: Place, step: string): boolean {
   return name === step || task === step || path === step || path === `spec.${step}`;
 }
 
-/** Whether a task is that of a row of status, or a member of its map. */
+/** Whether a task belongs to a status row: it is that row's task, or a member of its map. */
 export function isOfRow({ path }: Place, row: Place): boolean {
   return path === row.path || path.startsWith(`${row.path}.map`);
 }
 
-/** Each task of a step once, however wide the run is, in no order. */
+/** Yields each task of a step once, in no particular order, however wide the run is. */
 export async function* stepTasks(call: Call, workflow: Workflow, step: string): AsyncGenerator<WorkflowTask> {
   const seen = new Set<string>();
   const paths = new Set<string>();
@@ -36,18 +37,18 @@ export async function* stepTasks(call: Call, workflow: Workflow, step: string): 
     ? [{ name: step }, { task: step }, { path: step }, { path: `spec.${step}` }]
     : [{}];
   for (const fields of selections) yield* select(fields, (task) => isCalled(task, step));
-  // The name and the place of a map are not those of its tasks.
+  // A map has a different name and path from its tasks, so the selectors above miss them.
   const { steps = [] } = workflow.status ?? {};
   const maps = steps.filter((row) => isCalled(row, step) && row.task !== step && !paths.has(row.path));
   if (maps.length > 0) yield* select({}, (task) => maps.some((row) => isOfRow(task, row)));
 }
 
-/** Other characters have a meaning in a selector. */
+/** Other characters have a special meaning in a field selector. */
 function isSelectable(step: string): boolean {
   return /^[\w.[\]-]+$/.test(step);
 }
 
-/** The error for a step that the run does not have, with some that it has. */
+/** Builds the error for an unknown step, which lists some steps that exist. */
 export async function noSuchStep(call: Call, workflow: Workflow, step: string): Promise<Unusable> {
   const { steps = [], failures = [] } = workflow.status ?? {};
   const known: readonly Place[] = [...failures, ...(await tasksOf(call, workflow)), ...steps];

@@ -3,7 +3,10 @@ import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import type { Call } from '../call.ts';
 
-/** The pod of a run's only running task, if it has been asked to stop. Empty if the caller may not read it. */
+/**
+ * Returns the pod of a run's only running task if that pod is terminating, which helps to explain why the run waits.
+ * Empty if the user may not read the pod.
+ */
 export async function stoppingPodsOf({ cluster }: Call, { metadata, status }: Workflow): Promise<readonly string[]> {
   const [step, ...others] = status?.steps?.filter(({ state }) => state === 'Running') ?? [];
   if (step?.worker === undefined || others.length > 0) return [];

@@ -1,3 +1,5 @@
+// Reads the result of one task from Celery's result backend, through the data API, for `kubectl arpeggio result` and
+// `pull`.
 import { parseJson } from '#core/base/json-text.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -8,13 +10,13 @@ import { dataResources } from './read-run.ts';
 export type StoredResult =
   | { readonly state: 'Found'; readonly value: unknown }
   | { readonly state: 'Failed'; readonly error: string }
-  /** What is stored is no result: the note that the task has begun, say, or its progress. */
+  /** The backend has only an intermediate state, such as STARTED or a progress report. */
   | { readonly state: 'Unfinished'; readonly stored: string }
-  /** The result store has nothing of the task any more. */
+  /** The backend no longer has an entry for the task. */
   | { readonly state: 'Gone' }
   | { readonly state: 'TooLong'; readonly bytes: number };
 
-/** Reads Celery's result of one task through the data API, which shows no longer ones than some 64,000 characters. */
+/** The data API truncates results to about 64,000 characters. Longer ones are reported as `TooLong`. */
 export async function readResult({ client }: Cluster, namespace: string, taskId: string): Promise<StoredResult> {
   let found: TaskResultFields;
   try {
@@ -26,13 +28,13 @@ export async function readResult({ client }: Cluster, namespace: string, taskId:
   }
   const { state, result, error, bytes } = found;
   if (error !== undefined) return { state: 'Failed', error };
-  // Of a very long result, not even the state may be known.
+  // For a very long result, even the state may be unknown.
   if (state !== 'SUCCESS' && state !== '') return { state: 'Unfinished', stored: state };
   if (result === undefined) return { state: 'TooLong', bytes };
   try {
     return { state: 'Found', value: parseJson(result) };
   } catch {
-    // Its end was cut off, and … stands there.
+    // The JSON was truncated, and ends in an ellipsis.
     return { state: 'TooLong', bytes };
   }
 }

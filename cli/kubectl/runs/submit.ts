@@ -1,3 +1,5 @@
+// The `submit` and `resubmit` subcommands of `kubectl arpeggio`: create a Workflow from a file, a WorkflowTemplate or
+// an earlier Workflow.
 import { errorsExplained, hasErrors, inOrder } from '../../manifest/finding.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
 import { parseManifests } from '../../manifest/parse-manifests.ts';
@@ -25,7 +27,10 @@ interface Draft {
   readonly spec: unknown;
 }
 
-/** `submit`: checks a file or the values for a template, creates the Workflow, and stays with the run if asked to. */
+/**
+ * Runs `submit`: validates a file or the parameters of a template, and creates the Workflow. Follows the run with
+ * `--watch`, `--wait` or `--logs`.
+ */
 export async function submitRun(call: Call): Promise<number> {
   const file = onlyFile(call);
   const name = call.words.length === 0 ? undefined : templateNamedBy(file);
@@ -40,7 +45,7 @@ async function draftOfTemplate(call: Call, name: string): Promise<Draft> {
   return { metadata: { ...(given === undefined ? { generateName: `${name}-` } : { name: given }), namespace }, spec };
 }
 
-/** Undefined if the file has mistakes, which are shown. */
+/** Reads the Workflow to submit from a file. If the file has errors, prints them and returns undefined. */
 async function draftOfFile(call: Call, file: string): Promise<Draft | undefined> {
   const { manifests, findings } = parseManifests(await readSource(file));
   const checked = checkManifests(manifests);
@@ -61,7 +66,7 @@ async function draftOfFile(call: Call, file: string): Promise<Draft | undefined>
   if (namespace !== '' && textOption(call, 'namespace') !== undefined && namespace !== call.cluster.namespace)
     throw new Unusable(`${file} is for namespace ${namespace}, and -n says ${call.cluster.namespace}; leave one out`);
   const there = namespace === '' ? call.cluster.namespace : namespace;
-  // The file's own template runs, whatever the cluster has under that name.
+  // A template that is defined in the file takes precedence over one with the same name in the cluster.
   const isOwn =
     manifest.kind !== 'Workflow' ||
     checked.workflows.some((each) => each.manifest === manifest && each.template !== undefined);
@@ -81,7 +86,10 @@ function onlyFile(call: Call): string {
   return file;
 }
 
-/** `resubmit`: the same Workflow from its beginning, as a new object. A template is read again. */
+/**
+ * Runs `resubmit`: creates a new Workflow that repeats an earlier one from the start. If it uses a template, the
+ * template is read again.
+ */
 export async function resubmitRun(call: Call): Promise<number> {
   const workflow = await findWorkflow(call, onlyWord(call, 'the name of a Workflow'));
   const { metadata, spec } = copyOfRun(workflow, textOption(call, 'name'));
@@ -90,10 +98,10 @@ export async function resubmitRun(call: Call): Promise<number> {
 }
 
 async function begin(call: Call, given: Draft): Promise<number> {
-  // Commander reads --no-cache as the option cache with the value false.
+  // Commander parses --no-cache as the option `cache` with the value false.
   const draft =
     call.options['cache'] === false ? { ...given, spec: { ...fieldsOf(given.spec), noCache: true } } : given;
-  // A wrong -o is refused before there is a Workflow.
+  // Validates -o first, so that an invalid format creates no Workflow.
   formatOf(call);
   const workflow = await create(call, isSet(call, 'generateName') ? renamed(draft) : draft);
   if (!printObjects(call, resources.workflows, { objects: [workflow], isOne: true }))
@@ -117,7 +125,7 @@ async function create(call: Call, draft: Draft): Promise<Workflow & KubeObject> 
   }
 }
 
-/** Letters are put behind the name. */
+/** Replaces `name` with `generateName`, so that the API server appends a random suffix. */
 function renamed({ metadata: { name, ...others }, spec }: Draft): Draft {
   return name === undefined ? { metadata: others, spec } : { metadata: { ...others, generateName: `${name}-` }, spec };
 }

@@ -1,3 +1,4 @@
+// Lets `kubectl arpeggio submit` and `resubmit` run a WorkflowTemplate of the cluster, with parameter values from `-p`.
 import { statSync } from 'node:fs';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
@@ -12,21 +13,25 @@ import type { Call } from '../call.ts';
 
 const prefix = /^(template|workflowtemplate|awft)\//;
 
-/** The template that a word names. Undefined if it names a file: one that exists, or that no object could be called. */
+/**
+ * Returns the name of the template that a command-line argument refers to. Returns undefined if the argument refers to
+ * a file: the file exists, or the argument looks like a file name instead of an object name.
+ */
 export function templateNamedBy(word: string): string | undefined {
   if (statSync(word, { throwIfNoEntry: false })?.isDirectory() === false) return undefined;
   const name = word.replace(prefix, '');
   return /^[a-z0-9][-a-z0-9.]*$/.test(name) && !/\.(ya?ml|json)$/.test(name) ? name : undefined;
 }
 
-/** Each `-p NAME=VALUE`. */
+/** Returns the `NAME=VALUE` text of each `-p` option. */
 export function givenValues({ options }: Call): readonly string[] {
   return (options['parameter'] ?? []) as readonly string[];
 }
 
 /**
- * The spec with the values of `-p`, checked against the cluster's template, so that a mistake makes no Workflow. The
- * operator copies the template. Throws `Unusable`.
+ * Returns the spec with the `-p` values added. They are validated against the template in the cluster, so that a
+ * mistake creates no Workflow. The spec still only refers to the template, which the operator copies into it later.
+ * Throws `Unusable`.
  */
 export async function specWithValues(
   call: Call,

@@ -1,3 +1,5 @@
+// The `kubectl arpeggio watch` subcommand, which also serves `--watch` and `--wait`. Follows a run until it ends, as a
+// live tree on a terminal and as plain lines elsewhere.
 import { plainLine } from '#core/base/plain-text.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -9,7 +11,7 @@ import { followRun, hasEnded } from './follow-run.ts';
 import { factsOf } from './read-run.ts';
 import { runView, type RunFacts } from './run-view.ts';
 
-/** `watch`: the tree of one run until it ends. The exit code is the outcome. */
+/** Runs `watch`. The exit code reflects the outcome of the run. */
 export async function watchRun(call: Call): Promise<number> {
   return watchWorkflow(call, await findWorkflow(call, onlyWord(call, 'the name of a Workflow')));
 }
@@ -18,7 +20,10 @@ export async function watchWorkflow(call: Call, workflow: Workflow): Promise<num
   return call.terminal.isLive ? watchLive(call, workflow) : waitForRun(call, workflow);
 }
 
-/** While the run itself does not change, its tasks, queues and pools are read so often. Hundreds of tasks cost Redis much. */
+/**
+ * How often the tasks, queues and pools of a run are read again while its Workflow is unchanged. Reading hundreds of
+ * tasks is expensive for Redis.
+ */
 const aroundMs = 5_000;
 
 async function watchLive(call: Call, workflow: Workflow): Promise<number> {
@@ -44,7 +49,7 @@ async function watchLive(call: Call, workflow: Workflow): Promise<number> {
   return endOf(call, last);
 }
 
-/** Waits for the end and prints a line for each change, for pipes and logs. */
+/** Waits until the run ends and prints a line for each change, which suits pipes and logs. */
 export async function waitForRun(call: Call, workflow: Workflow): Promise<number> {
   let last = workflow;
   let said = '';
@@ -60,7 +65,10 @@ export async function waitForRun(call: Call, workflow: Workflow): Promise<number
   return endOf(call, last);
 }
 
-/** Ctrl-C ends only the looking. */
+/**
+ * Returns the exit code after watching a run. If the run has not ended, tells the user that it continues: Ctrl-C only
+ * stops the watching.
+ */
 export function endOf({ terminal }: Call, workflow: Workflow): number {
   if (hasEnded(workflow)) return outcomeOf(workflow.status?.state ?? '');
   const { name, namespace } = workflow.metadata;

@@ -1,3 +1,4 @@
+// The `kubectl arpeggio why` subcommand: explains what blocks a run, task, queue, pool, schedule or template.
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -25,7 +26,7 @@ import { Unusable } from '../../exit-code.ts';
 import { namedObject } from './steer.ts';
 import { stoppingPodsOf } from './stopping-pods.ts';
 
-/** `why`: all that is in the way, each with the command that helps. */
+/** Runs `why`: prints every cause, each with a suggested command. */
 export async function showWhy(call: Call): Promise<number> {
   const words = call.words.length === 0 ? ['@latest'] : call.words;
   const around = await surroundingsOf(call, call.cluster.namespace);
@@ -76,7 +77,10 @@ async function whyOf(call: Call, word: string, around: Surroundings): Promise<Wh
   }
 }
 
-/** A bare name that no run has may be that of another object. If several have it, all of them answer. */
+/**
+ * Explains a name without a kind that matches no run, by trying the other kinds and then task ids. If several objects
+ * have the name, all are explained.
+ */
 async function whyOfNamesake(call: Call, name: string, around: Surroundings): Promise<Why | undefined> {
   const whys: Why[] = [];
   for (const kind of ['schedule', 'template', 'queue', 'pool'] as const) {
@@ -97,7 +101,10 @@ async function readIfAllowed<T extends KubeObject>(
   });
 }
 
-/** A canvas that is held back has no run yet. */
+/**
+ * Adds the canvas limits that queues have reached to a "not found" error, because a canvas that a limit holds in its
+ * queue has no run yet.
+ */
 function withBounds(error: unknown, { queues = [] }: Surroundings): unknown {
   const bounds = queues.flatMap((queue) => canvasBound(queue)?.sentence ?? []);
   if (!(error instanceof Unusable) || bounds.length === 0) return error;

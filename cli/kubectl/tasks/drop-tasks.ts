@@ -1,3 +1,5 @@
+// The `kubectl arpeggio tasks drop` subcommand: removes waiting tasks from their queues through the data API, which
+// ends them as REVOKED. With `--dry-run` it only counts them.
 import { selectorValue } from '#core/attempts/show/selector-value.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
@@ -14,7 +16,7 @@ const PROGRESS_EVERY_MS = 2_000;
 const dropping = { method: 'DELETE', soFar: 'dropped so far', done: 'dropped, and ended as REVOKED' } as const;
 const counting = { method: 'GET', soFar: 'found so far', done: 'would be dropped' } as const;
 
-/** `tasks drop ID…`, `tasks drop --task NAME`: takes waiting tasks out of their queues, and ends them as REVOKED. */
+/** Runs `tasks drop ID…` or `tasks drop --task NAME`. The exit code reports failure if one of the ids was not found. */
 export async function dropTasks(call: Call, ids: readonly string[]): Promise<number> {
   const { terminal } = call;
   const { method, soFar, done } = isSet(call, 'dryRun') ? counting : dropping;
@@ -23,7 +25,7 @@ export async function dropTasks(call: Call, ids: readonly string[]): Promise<num
   let [count, toldAtMs] = [0, performance.now()];
   try {
     for await (const page of waitingPages(call, query)) {
-      // A dry run is a search, which also finds what no drop touches.
+      // A dry run is a search, so it also finds tasks in stray queues, which a real drop does not touch.
       const tasks = page.filter(({ stray }) => stray === undefined);
       count += tasks.length;
       for (const { task, taskId } of tasks) {
@@ -35,7 +37,7 @@ export async function dropTasks(call: Call, ids: readonly string[]): Promise<num
       terminal.err(`${numberText(count)} ${soFar}\n`);
     }
   } finally {
-    // Also after Ctrl-C or an error: what is dropped stays dropped.
+    // Prints the total after Ctrl-C or an error too, because the tasks dropped until then stay dropped.
     if (count > 0) terminal.out(`${plainLine(namesText(names.fewOf(), count))}: ${done}\n`);
   }
   for (const id of missing)

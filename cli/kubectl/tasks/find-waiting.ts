@@ -1,3 +1,5 @@
+// Searches the queues for waiting tasks through the data API, for the `tasks` and `why` subcommands of `kubectl
+// arpeggio`.
 import { selectorValue } from '#core/attempts/show/selector-value.ts';
 import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -15,7 +17,10 @@ export interface WaitingQuery {
   readonly limit: number;
 }
 
-/** The pages of a search or a drop in the namespace. A page may be empty: each takes two seconds at most. */
+/**
+ * Yields the pages of a search (GET) or a drop (DELETE) in the namespace. A page may be empty, because the server
+ * spends at most two seconds on each.
+ */
 export async function* waitingPages(
   { cluster, signal }: Call,
   { method, ...query }: WaitingQuery,
@@ -29,7 +34,10 @@ export async function* waitingPages(
   }
 }
 
-/** The waiting task with this id. A sentence if it is not known whether one waits, and undefined if none does. */
+/**
+ * Returns the waiting task with this id, or undefined if there is none. If the search fails, returns a message that
+ * says why.
+ */
 export async function findWaiting(call: Call, id: string, queue?: string): Promise<WaitingTask | string | undefined> {
   const fieldSelector = `taskId=${selectorValue(id)}${queue === undefined ? '' : `,queue=${queue}`}`;
   try {
@@ -43,7 +51,7 @@ export async function findWaiting(call: Call, id: string, queue?: string): Promi
 
 const unknown = 'it is not known whether such a task waits';
 
-/** Why a search has no answer. Throws what is no answer of the cluster. */
+/** Returns the message for a failed search. Rethrows any error that is not an error response of the API server. */
 export function unseenText(error: unknown): string {
   const said = isKubeError(error) && error.status !== undefined ? failureText(error) : undefined;
   if (said === undefined) throw error;

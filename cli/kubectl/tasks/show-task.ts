@@ -1,3 +1,4 @@
+// The `kubectl arpeggio tasks show ID` subcommand: prints the latest attempt of a task, with its traceback and log.
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { secondsText } from '#core/attempts/show/task-object.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
@@ -12,7 +13,7 @@ import { asAway, printNextAttempt, showUnbegun } from './show-unbegun.ts';
 import { printTaskLog } from './task-log.ts';
 import { taskViews } from './task-views.ts';
 
-/** `tasks show ID`: the latest attempt of a task, with its traceback and its log. */
+/** Runs `tasks show ID`. If no attempt is recorded, falls back to the waiting task or its stored result. */
 export async function showTask(call: Call, name: string | undefined): Promise<number> {
   const { cluster, terminal } = call;
   const { namespace } = cluster;

@@ -1,3 +1,5 @@
+// The `kubectl arpeggio tasks` subcommand: lists the tasks of any client in tables, and dispatches `tasks show` and
+// `tasks drop`. The data API supplies the data, from the queues and from the attempts that workers record.
 import { selectorValue } from '#core/attempts/show/selector-value.ts';
 import type { ApiObject } from '#core/queue-contents/api-object.ts';
 import { attemptStates } from '#core/resources/queue-contents/task-attempt.ts';
@@ -23,7 +25,7 @@ interface Listed {
 
 const usualLimit = 50;
 
-/** `tasks list|waiting|failures|summary|workers|show|drop`: the tasks of any client, from the queues and the workers' record. */
+/** Runs `tasks list|waiting|failures|summary|workers|show|drop`. */
 export async function showTasks(call: Call): Promise<number> {
   const [name = 'list', ...ids] = call.words;
   if (name === 'drop') {
@@ -55,13 +57,16 @@ async function showView(call: Call, name: string, id: string | undefined): Promi
   return outcomes.Succeeded;
 }
 
-/** Whoever looks for a task by its name or id does not know whether it has begun. */
+/**
+ * Whether `tasks list` should search the queues too. A user who searches for a task by name or id does not know whether
+ * it has started.
+ */
 function asksForWaiting(call: Call, recorded: number): boolean {
   const has = (option: string): boolean => textOption(call, option) !== undefined;
   return !['state', 'pod', 'pool', 'until'].some(has) && (has('search') || (has('task') && recorded === 0));
 }
 
-/** Undefined if none waits. A sentence if that is not known. */
+/** Lists the waiting tasks that match. Returns undefined if there are none, and a message if the search fails. */
 async function readWaiting(call: Call): Promise<Listed | string | undefined> {
   try {
     const listed = await readItems({ ...call, options: { ...call.options, since: undefined } }, taskViews.waiting);

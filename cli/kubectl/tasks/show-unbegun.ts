@@ -1,3 +1,5 @@
+// The part of `kubectl arpeggio tasks show ID` for a task that has no recorded attempt, or that waits for another one.
+// Prints its position in the queue, or else its stored result.
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { aheadText, numberText, parkedText, placeText, waitText } from '#core/queue-contents/waiting/waiting-words.ts';
@@ -16,7 +18,10 @@ import { taskViews } from './task-views.ts';
 
 type Facts = Readonly<Record<string, string | undefined>>;
 
-/** `tasks show ID` for a task of which no attempt is recorded: where it waits, or else its stored result. `away` says why the record could not be read whole. */
+/**
+ * Shows a task that has no recorded attempt. `unavailable` is the error, if any, that prevented a complete read of the
+ * attempt records.
+ */
 export async function showUnbegun(call: Call, id: string, away?: KubeError): Promise<number> {
   const waiting = await findWaiting(call, id);
   if (typeof waiting === 'object') {
@@ -37,13 +42,16 @@ export async function showUnbegun(call: Call, id: string, away?: KubeError): Pro
   return outcomes.Succeeded;
 }
 
-/** One connection that does not work must not hide a task that waits on another. Throws any other error. */
+/**
+ * Returns a 503 error as a value, and rethrows any other. One unavailable connection must not hide a task that waits on
+ * another connection.
+ */
 export function asAway(error: unknown): KubeError {
   if (isKubeError(error) && error.status === 503) return error;
   throw error;
 }
 
-/** Says where a task waits whose last attempt was not its end. */
+/** Prints where a task is waiting if its last attempt was retried, lost or requeued. */
 export async function printNextAttempt(call: Call, { state, taskId }: TaskAttempt): Promise<void> {
   if (!['Retried', 'Lost', 'Requeued'].includes(state)) return;
   const waiting = await findWaiting(call, taskId);

@@ -1,3 +1,5 @@
+// Prints the log of a task for `kubectl arpeggio tasks show`, from the log of its worker pod and from the retained logs
+// of its attempts.
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { stepSelector } from '#core/logs/id-ranges.ts';
@@ -13,11 +15,11 @@ import type { TaskLine } from '../logs/task-lines.ts';
 
 interface PodLog {
   readonly lines: readonly TaskLine[];
-  /** What is said if there are none. */
+  /** The reason to print if there are no lines. */
   readonly lack: string;
 }
 
-/** The kept logs of a task's attempts, and the lines of this one in the log of its pod. */
+/** Prints the retained logs of a task's attempts, and this attempt's lines from the log of its pod. */
 export async function printTaskLog(call: Call, attempt: TaskAttempt): Promise<void> {
   const { terminal } = call;
   const { pod, pool, workflow, startTime: from, endTime: to, taskId, metadata } = attempt;
@@ -45,7 +47,7 @@ async function readPodLog({ cluster, signal }: Call, attempt: TaskAttempt): Prom
   if (name === undefined || startTime === undefined) return { lines: [], lack: 'it has not begun' };
   const { namespace } = metadata;
   const [shown, since] = [plainLine(name), startTime.replace(/\.\d+Z$/, 'Z')];
-  // The task is looked for by its id alone, as one whose id a client gave.
+  // Matches lines by the task id alone, by treating it as a client id.
   const wanted = { run: '0'.repeat(12), given: new Map([[taskId, 0]]), ids: new Set([taskId]) };
   try {
     const pods = (await workerPods(cluster, namespace)).filter((pod) => pod.name === name);

@@ -1,3 +1,5 @@
+// Defines the tables of `kubectl arpeggio tasks` (list, waiting, failures, summary and workers): the data API resource,
+// filter options and columns of each.
 import { taskAttemptColumns, type TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { taskFailureColumns, type TaskFailure } from '#core/attempts/show/show-failure.ts';
 import { taskSummaryColumns, type TaskSummary } from '#core/attempts/show/show-summary.ts';
@@ -8,7 +10,7 @@ import type { Column } from '#core/queue-contents/table.ts';
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { Resource } from '#io/kube/resource.ts';
 
-/** The options that choose, each with the field that it selects by. */
+/** Maps each filter option to its key in the field selector. */
 export const selectingOptions = {
   task: 'task',
   state: 'state',
@@ -25,11 +27,11 @@ export interface TaskView<Item = ApiObject> {
   readonly resource: Resource;
   readonly options: readonly (keyof typeof selectingOptions | 'limit')[];
   readonly columns: readonly Column<Item>[];
-  /** What an empty list lacks. */
+  /** The plural noun for the items, used in the message for an empty list. */
   readonly what: string;
-  /** What to say of an empty list. Default: that nothing is recorded. */
+  /** The message for an empty list. The default says that nothing is recorded. */
   readonly none?: string;
-  /** Default: as the data API orders them. */
+  /** Sorts the rows. By default they keep the order of the data API. */
   compare?(one: Item, other: Item): number;
 }
 

@@ -1,3 +1,5 @@
+// The parts of `kubectl arpeggio why` that query the data API. They explain a single task, and add queue positions,
+// per-key details and the names of waiting tasks to the explanation of a run or queue.
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { namesText, numberText, parkedText, placeText } from '#core/queue-contents/waiting/waiting-words.ts';
@@ -22,20 +24,22 @@ import { findWaiting, type WaitingTask } from './find-waiting.ts';
 import { readResult } from './show-unbegun.ts';
 import { taskViews } from './task-views.ts';
 
-/** `why task/ID`: where it waits, or else what became of it. Throws `Unusable` if it is not found. */
+/**
+ * Runs `why task/ID`: explains where the task waits, or else what happened to it. Throws `Unusable` if it is not found.
+ */
 export async function whyTask(call: Call, id: string, around: Surroundings): Promise<Why> {
   const why = await lookUpTask(call, id, around);
   if (typeof why === 'object') return why;
   throw new Unusable(`no task ${id} is found in namespace ${call.cluster.namespace}; ${why}`);
 }
 
-/** The same for a word that names no object. Undefined if no such task is found. */
+/** Like `whyTask`, for an argument that matches no object. Returns undefined if no task has that id either. */
 export async function whyIfTask(call: Call, id: string, around: Surroundings): Promise<Why | undefined> {
   const why = await lookUpTask(call, id, around);
   return typeof why === 'object' ? why : undefined;
 }
 
-/** A sentence if it is not found. */
+/** Searches the queues, then the attempts, then the results. Returns a message if the task is not found. */
 async function lookUpTask(call: Call, id: string, around: Surroundings): Promise<Why | string> {
   const waiting = await findWaiting(call, id);
   const { client, namespace } = call.cluster;
@@ -53,7 +57,7 @@ async function lookUpTask(call: Call, id: string, around: Surroundings): Promise
   return result === undefined ? (waiting ?? whereElse) : whyResult(id, result);
 }
 
-/** The possible deadlocks in which a task takes part. */
+/** Explains the possible deadlocks that involve a task. */
 async function cyclesOf(call: Call, id: string, queueName: string, around: Surroundings): Promise<readonly Why[]> {
   const [queue] = queuesByName(around.queues ?? [], [queueName]);
   if (queue === undefined || !isKeyed(queue)) return [];
@@ -63,7 +67,9 @@ async function cyclesOf(call: Call, id: string, queueName: string, around: Surro
     .map((cycle) => whyCycle(cycle, queue.metadata));
 }
 
-/** Why a run waits, and where its first queued step does, for those who may see waiting tasks. */
+/**
+ * Explains why a run waits. Adds the position of its first queued step if the user is allowed to list waiting tasks.
+ */
 export async function whyWithStep(call: Call, workflow: Workflow, around: Surroundings): Promise<Why> {
   const why = whyWorkflow(workflow, around);
   const step = workflow.status?.steps?.find(({ state, taskId }) => state === 'Queued' && taskId !== undefined);
@@ -81,7 +87,7 @@ function heldTaskOf({ metadata: { namespace }, queue, taskId, parked }: WaitingT
   return parked && hold && { taskId, cause: { ...hold, sentence: `in TaskQueue ${queue} ${parkedText(parked)}` } };
 }
 
-/** Adds the busiest key of a queue, and what is amiss with its keys. */
+/** Adds the busiest key of a keyed queue, and any problems with its keys, to an explanation. */
 export async function withKeys(call: Call, queue: QueueSeen, why: Why): Promise<Why> {
   const keys = isKeyed(queue) ? await readKeys(call, queue.metadata).catch(unlessRefused) : undefined;
   if (keys === undefined) return why;
@@ -89,7 +95,7 @@ export async function withKeys(call: Call, queue: QueueSeen, why: Why): Promise<
   return together([{ ...why, sentence }, ...keyNotes(queue, keys)]);
 }
 
-/** Adds the names of the tasks that wait in a queue. */
+/** Adds the names of the tasks that wait in a queue to an explanation. */
 export async function withWaitingNames({ cluster }: Call, name: string, why: Why): Promise<Why> {
   if (why.cause === undefined) return why;
   const read = readObject<BacklogFields & KubeObject>(cluster.client, backlogs, { namespace: cluster.namespace, name });

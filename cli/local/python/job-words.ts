@@ -1,3 +1,5 @@
+// Builds what `arpeggio run` prints when a Python task fails, is retried or loses its process: the user's part of the
+// traceback, advice, and log lines.
 import type { LogEntry } from '../../show/log-line.ts';
 import { ownPythonFrames } from './python-frames.ts';
 import type { JobEnd } from './python-job.ts';
@@ -6,9 +8,13 @@ const lost = /^WorkerLostError\(.Worker exited prematurely: (.*)\..\)$/;
 const notJson =
   "The task's result must fit JSON: return lists, dictionaries, strings and numbers, such as array.tolist().";
 
-/** Where a task was when it ended, and the way out if its own code does not show it. Empty if nothing is known. */
+/**
+ * Returns the user's frames of a failed task's traceback, plus advice if they do not show the cause. Returns an empty
+ * string if nothing is known.
+ */
 export function lastWordsOf({ error, traceback }: JobEnd): string {
-  // After that of an exit stands the traceback of the WorkerLostError, which repeats it.
+  // If the process exited, its traceback is followed by that of the WorkerLostError, which repeats it. Only the first
+  // is kept.
   const [first = ''] = (traceback ?? '').split(/(?<!exception:|occurred:)\n\n(?=Traceback \(most)/);
   const frames = ownPythonFrames(first);
   if (frames === '' && error?.startsWith('EncodeError') === true) return notJson;
@@ -24,7 +30,9 @@ function wayOut(how: string, frames: string): string {
   return 'A task must not end its process: let it raise an exception in place of sys.exit() or os._exit().';
 }
 
-/** What the end of a task says that the Workflow's own progress does not show. */
+/**
+ * Returns a log line for the end of a task, if there is something to report that the Workflow's progress does not show.
+ */
 export function endLine(end: JobEnd): Pick<LogEntry, 'level' | 'message'> | undefined {
   const { state, isOfWorkflow } = end;
   const error = end.error ?? '';

@@ -1,28 +1,31 @@
+// A small RPC server on a Unix socket, through which the Python processes of a local run call this process. Each
+// request and each reply is one line of JSON. The client is `python/arpeggio_local/link.py`.
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import { errorText } from '#core/base/error-text.ts';
 
-/** What every question of `python/arpeggio_local/link.py` has. */
+/** The fields that every request has. `ask` names the handler. */
 export interface Question {
   readonly ask: string;
-  /** The process that runs the task, also if one that the task has forked asks. */
+  /** The process that runs the task, even if the request comes from a process that the task has forked. */
   readonly pid: number;
 }
 
-/** How to answer each question, by its name. An answer may take any time. Other questions get null. */
+/** The handler for each request name. A handler may take arbitrarily long. A request without a handler gets null. */
 export type Answers = Readonly<Record<string, (question: never) => unknown>>;
 
-/** Answers on a unix socket, one line of JSON for each line. Resolves to a function that ends this. */
+/** Starts the server, and resolves to a function that closes it. */
 export async function openLink(path: string, answers: Answers): Promise<() => void> {
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
     sockets.add(socket);
-    // A process may be killed in the middle of a question.
+    // Socket errors are ignored, because a process may be killed in the middle of a request.
     socket.on('error', () => undefined).on('close', () => sockets.delete(socket));
     let line = '';
     socket.setEncoding('utf8').on('data', (part: string) => {
       line += part;
-      // Nobody asks again before the answer.
+      // A client sends no further request before it has the reply, so a chunk that ends in a newline completes exactly
+      // one request.
       if (!part.endsWith('\n')) return;
       void replyTo(line, answers).then((reply) => socket.write(`${reply}\n`));
       line = '';

@@ -1,16 +1,18 @@
+// Provides the source code of Arpeggio's own Python modules, which local runs copy to a temporary folder and load into
+// the user's Python.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The text of each file, by its path in a folder on PYTHONPATH. */
+/** The text of each file, keyed by its path relative to a folder on PYTHONPATH. */
 export type LocalSources = Readonly<Record<string, string>>;
 
-/** The sources as JSON. Set in a bundle, which has no folder `python/` beside it. */
+/** The sources as JSON. Defined only in a bundle, which has no `python/` folder beside it. */
 declare const BUNDLED_LOCAL_SOURCES: string | undefined;
 
-/** Its files stand at the top, beside the packages. */
+/** The files of this folder are placed at the top level, beside the packages. */
 const commands = 'local_commands/';
 
-/** The Python that runs beside the user's app on this machine. No pod gets it. */
+/** Returns the Python sources that run with the user's app on this machine. They are not sent to any pod. */
 export function localSources(): LocalSources {
   if (typeof BUNDLED_LOCAL_SOURCES === 'string') return JSON.parse(BUNDLED_LOCAL_SOURCES) as LocalSources;
   const root = join(import.meta.dirname, '../../../python');

@@ -3,10 +3,16 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { localSources } from './local-sources.ts';
 
-/** The path of a socket has at most 103 bytes on macOS. Ours is 21 longer than that of the temporary folder. */
+/**
+ * Maximum length of the parent folder's path. macOS limits a socket path to 103 bytes, and ours is 21 bytes longer than
+ * the parent's.
+ */
 const longestParentBytes = 80;
 
-/** A folder that only this user can enter. It has the socket, and our Python. */
+/**
+ * A temporary folder that only the current user can access. It holds Arpeggio's Python sources, and the socket through
+ * which Python calls this process during a local run.
+ */
 export class PrivateFolder {
   readonly path: string;
   readonly socket: string;

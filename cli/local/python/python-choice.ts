@@ -1,32 +1,34 @@
+// Splits the `--tasks` and `--app` options into TypeScript modules and Python sources, and finds the Python interpreter
+// that will import the latter.
 import { spawnSync } from 'node:child_process';
 import { existsSync, statSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { hasTaskModules } from '#worker/tasks/load-tasks.ts';
 import { Unusable } from '../../exit-code.ts';
 
-/** What the command line says about tasks. */
+/** The command-line options that say where the tasks are. */
 export interface TaskOptions {
   readonly tasks: readonly string[];
   readonly app?: string | undefined;
   readonly python?: string | undefined;
 }
 
-/** Which Python is to import what. */
+/** The Python interpreter to run, and the app and files that it imports. */
 export interface PythonChoice {
   readonly program: string;
-  /** As after `celery -A`. */
+  /** The Celery app, in the syntax of `celery -A`. */
   readonly app: string | undefined;
   readonly files: readonly string[];
 }
 
 export interface SplitTasks {
-  /** The paths of `--tasks` that have TypeScript or JavaScript. */
+  /** The paths in `--tasks` that contain TypeScript or JavaScript. */
   readonly modules: readonly string[];
-  /** Undefined if no task is in Python. */
+  /** Undefined if there are no Python tasks. */
   readonly python: PythonChoice | undefined;
 }
 
-/** Throws `Unusable`. */
+/** Splits the task options by language. Throws `Unusable`. */
 export function splitTasks({ tasks, app, python }: TaskOptions, env = process.env): SplitTasks {
   const files = tasks.flatMap((path) => pythonFileAt(path) ?? []);
   const modules = tasks.filter((path) => pythonFileAt(path) === undefined);
@@ -39,7 +41,10 @@ export function splitTasks({ tasks, app, python }: TaskOptions, env = process.en
   return { modules, python: undefined };
 }
 
-/** A folder stands for its `tasks.py`, unless it has modules in TypeScript or JavaScript. */
+/**
+ * Returns the Python file that a path refers to. A folder refers to its `tasks.py`, unless it has TypeScript or
+ * JavaScript modules.
+ */
 function pythonFileAt(path: string): string | undefined {
   if (path.endsWith('.py') && !existsSync(path))
     throw new Unusable(`--tasks: there is nothing at ${path}; give a module or a folder of modules`);
@@ -66,7 +71,10 @@ function programOf(given: string | undefined, env: NodeJS.ProcessEnv): string {
   throw new Unusable("there is no python3 on PATH; activate the app's virtualenv, or name its Python with --python");
 }
 
-/** The Python in which this command is installed may be one of its own, as with pipx. */
+/**
+ * Returns the interpreter only if it has Celery. The Python in which this command is installed may be an isolated one,
+ * as with pipx.
+ */
 function withCelery(program: string | undefined): string | undefined {
   const look = 'import importlib.util, sys; sys.exit(not importlib.util.find_spec("celery"))';
   return program !== undefined && spawnSync(program, ['-c', look]).status === 0 ? program : undefined;

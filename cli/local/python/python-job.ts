@@ -1,21 +1,24 @@
-/** A message as `python/arpeggio_local/runner.py` gets it. */
+// The types that the local Python worker exchanges with the Python processes that run its tasks. A job is one delivery
+// of a task message to such a process.
+
+/** A task message, as `python/arpeggio_local/runner.py` receives it. */
 export interface Job {
   readonly tag: string;
   readonly queue: string;
   readonly text: string;
-  /** How often its task has put it back. */
+  /** How many times its task has requeued the message. */
   readonly requeues: number;
 }
 
-/** What Python has read in a message. It then asks whether the task may begin. */
+/** The fields that Python has decoded from a message. It sends them to ask whether the task may start. */
 export interface JobBegin {
   readonly tag: string;
   readonly id: string;
   readonly task: string;
-  /** The step that waits for it, if it is part of a replacement. */
+  /** The id of the step that waits for this task, if the task is part of a replacement (`self.replace()`). */
   readonly stepId: string | null;
   readonly etaMs: number | null;
-  /** The task's `rate_limit`, or 0. */
+  /** The task's `rate_limit`, or 0 if it has none. */
   readonly perSecond: number;
   readonly softSeconds: number | null;
   readonly hardSeconds: number | null;
@@ -23,7 +26,7 @@ export interface JobBegin {
 
 export type BeginOrder =
   | { readonly does: 'Run' | 'Wait' | 'Revoke' }
-  /** The task has succeeded on a cluster, with this JSON. */
+  /** The task already succeeded on a cluster, and `result` is the JSON that it returned. */
   | { readonly does: 'Replay'; readonly result: string };
 
 export interface JobEnd {
@@ -31,29 +34,31 @@ export interface JobEnd {
   readonly id: string;
   readonly task: string;
   readonly isOfWorkflow: boolean;
-  /** An `AttemptState`. */
+  /** One of the values of `AttemptState`. */
   readonly state: string;
   readonly error?: string | null;
   readonly traceback?: string | null;
   readonly requeue?: boolean;
 }
 
-/** Why the process of a task has gone. */
+/** Why the process of a task ended. */
 export type Fate =
   | { readonly how: 'Terminated'; readonly signal: number }
   | { readonly how: 'TimedOut'; readonly seconds: number }
   | { readonly how: 'Lost' };
 
-/** The processes that run tasks. Without them no time limit holds, and no running task can be stopped. */
+/**
+ * Controls the processes that run tasks. Without it, time limits are not enforced and running tasks cannot be stopped.
+ */
 export interface JobProcesses {
-  /** So many jobs are due and have no process. */
+  /** Sets the number of jobs that are due and have no process. */
   need(count: number): void;
-  /** A process asks for a job. Returns false if it is being stopped. */
+  /** Called when a process requests a job. Returns false if that process is being stopped. */
   greet(pid: number): boolean;
-  /** Raises `SoftTimeLimitExceeded` there. */
+  /** Raises `SoftTimeLimitExceeded` in a process. */
   warn(pid: number): void;
-  /** Asks a process to end, and kills it after so long. */
+  /** Asks a process to exit, and kills it after `graceMs`. */
   stop(pid: number, graceMs: number): void;
-  /** Has the end of a job reported, whose process cannot do so any more. */
+  /** Has Python report the end of a job whose own process has died. */
   announce(job: Job, fate: Fate & { readonly pid: number; readonly status: string }): void;
 }

@@ -1,3 +1,5 @@
+// Spawns one of Arpeggio's Python modules in the user's interpreter, serves its requests over a private socket, and
+// makes sure that all its processes and files are removed when this process exits.
 import { spawn, type ChildProcess } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { Unusable } from '../../exit-code.ts';
@@ -8,12 +10,12 @@ import { ownPythonFrames } from './python-frames.ts';
 
 export interface PythonProgramOptions {
   readonly choice: PythonChoice;
-  /** A module of `python/arpeggio_local/` with a function `main`. */
+  /** A module of `python/arpeggio_local/` that has a `main` function. */
   readonly module: string;
   readonly answers?: Answers;
-  /** Further fields of the JSON that the module finds in `sys.argv[2]`. */
+  /** Extra fields for the JSON that the module receives in `sys.argv[2]`. */
   readonly settings?: object;
-  /** Default: that of this process. */
+  /** The environment variables. Defaults to those of this process. */
   readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
@@ -23,14 +25,15 @@ interface Refusal {
 }
 
 /**
- * Waits until its stdin ends, which it does however this process ends. A thread of Python could not do this: it may never
- * get its turn while a task is in a library.
+ * A shell script that kills Python's process group and removes the private folder when its stdin closes, which happens
+ * however this process exits. A Python thread could not do this: it may never be scheduled while a task is inside a
+ * library.
  */
 const guardScript = 'read _; kill -s KILL -- "-$1"; rm -rf "$2"';
 
-/** A module of ours in the user's Python. It has a process group of its own, so Ctrl-C reaches only the command. */
+/** A running Python module. It has its own process group, so that Ctrl-C reaches only the `arpeggio` command. */
 export class PythonProgram<Ready = unknown> {
-  /** Resolves to words such as `exit code 1` when the first process has ended. */
+  /** Resolves to a description such as `exit code 1` when the main Python process has exited. */
   readonly ended: Promise<string>;
   readonly #guard: ChildProcess | undefined;
   readonly #guardEnded: Promise<unknown>;
@@ -44,7 +47,7 @@ export class PythonProgram<Ready = unknown> {
     const { PYTHONPATH: own = '' } = given;
     const PYTHONPATH = own === '' ? folder.path : folder.path + delimiter + own;
     const env = { ...given, PYTHONPATH, ARPEGGIO_LOCAL_SOCKET: folder.socket };
-    // The stdout of the command is for its result.
+    // Python's stdout goes to stderr, because the command's stdout is reserved for its result.
     const python = spawn(choice.program, words, { env, detached: true, stdio: [0, 2, 2] });
     this.ended = endOf(python);
     this.#guard =
@@ -60,7 +63,9 @@ export class PythonProgram<Ready = unknown> {
     this.#closeLink = closeLink;
   }
 
-  /** Resolves when the module has asked `ready`. Throws `Unusable`, with the user's own frames. */
+  /**
+   * Resolves when the module has sent the `ready` request. Throws `Unusable`, with the user's frames of the traceback.
+   */
   static async start<Ready>(options: PythonProgramOptions): Promise<PythonProgram<Ready>> {
     const { promise, resolve, reject } = Promise.withResolvers<Ready>();
     const folder = new PrivateFolder();
@@ -81,12 +86,14 @@ export class PythonProgram<Ready = unknown> {
     }
   }
 
-  /** The question `ready`. */
+  /** The payload of the `ready` request. */
   get ready(): Ready {
     return this.#ready as Ready;
   }
 
-  /** Gives Python so long to end by itself. Then ends all its processes, also those that tasks have started. */
+  /**
+   * Waits up to `graceMs` for Python to exit. Then kills all its processes, including those that tasks have started.
+   */
   async close(graceMs = 0): Promise<void> {
     const late = Promise.withResolvers<undefined>();
     const timer = setTimeout(() => late.resolve(undefined), graceMs);

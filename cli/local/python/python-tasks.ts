@@ -1,3 +1,5 @@
+// Runs the tasks of a Celery app for `arpeggio run`. Starts the user's Python, and connects it to the in-memory broker
+// and stores, the process pool, the log and the terminal.
 import type { WorkerLog } from '#worker/runtime/worker-ports.ts';
 import type { LogEntry } from '../../show/log-line.ts';
 import type { LocalCost } from '../local-cost.ts';
@@ -14,7 +16,7 @@ import { storeAnswers } from './store-answers.ts';
 import { TaskProcesses } from './task-processes.ts';
 import { TerminalTurns } from './terminal-turns.ts';
 
-/** For the app's receivers of `worker_shutdown`, and its functions for the exit. */
+/** The time allowed for the app's `worker_shutdown` receivers and exit handlers. */
 const shutdownGraceMs = 5_000;
 
 export interface PythonTasksOptions {
@@ -24,13 +26,16 @@ export interface PythonTasksOptions {
   readonly clock: RunClock;
   readonly concurrency: number;
   readonly stopsAtExceptions: boolean;
-  /** Whether processes are new interpreters, whatever the app says. Default: on macOS. */
+  /**
+   * Whether task processes are spawned as new interpreters instead of forked, whatever the app says. Defaults to true
+   * on macOS.
+   */
   readonly spawns?: boolean;
   readonly env?: NodeJS.ProcessEnv;
   readonly cost: LocalCost;
   readonly log: WorkerLog;
   readonly replayed: (id: string) => string | undefined;
-  /** Resolves to a function that takes the terminal back. */
+  /** Hands the terminal to a debugger. Resolves to a function that takes it back. */
   readonly yieldTerminal: (task: JobBegin | undefined) => Promise<() => void>;
 }
 
@@ -39,12 +44,15 @@ interface Line extends Question {
   readonly text: string;
 }
 
-/** The tasks of a Celery app, in processes of the user's Python. */
+/** The Python side of a local run. */
 export class PythonTasks {
   readonly worker: PythonWorker;
-  /** The tasks that tasks have sent, and that the Workflow does not wait for. */
+  /** The ids of tasks that other tasks have sent, and that the Workflow does not wait for. */
   readonly #sentIds = new Set<string>();
-  /** Tasks that were asked to stop. What they send in their last moments must not go on in their place. */
+  /**
+   * The ids of tasks that were asked to stop. Tasks that they still send are revoked too, so that those do not continue
+   * their work.
+   */
   readonly #stoppedIds = new Set<string>();
   readonly #options: PythonTasksOptions;
   readonly #processes: TaskProcesses;
@@ -71,7 +79,7 @@ export class PythonTasks {
     this.worker = new PythonWorker({ ...options, processes: this.#processes, onEnd });
   }
 
-  /** Resolves to a sentence when no task can be run any more. */
+  /** Resolves to an error message when Python can no longer run tasks. */
   get broken(): Promise<string> {
     return this.#broken.promise;
   }
@@ -86,12 +94,15 @@ export class PythonTasks {
     return this.#program.ready.tasks;
   }
 
-  /** Where a failed task was, in the user's own code. Undefined for tasks that did not run here. */
+  /**
+   * Returns the user's frames of a failed task's traceback, with advice. Returns undefined for a task that did not run
+   * here.
+   */
   lastWordsOf(taskId: string): string | undefined {
     return this.#lastWords.get(taskId);
   }
 
-  /** Stops the tasks that tasks have sent so far, and those that the running ones still send. */
+  /** Revokes the tasks that other tasks have sent so far, and any that the running tasks still send. */
   revokeSent(): void {
     for (const id of [...this.#sentIds, ...this.worker.begunIds]) this.#stoppedIds.add(id);
     void this.#options.local.broker.revoke(this.#sentIds);

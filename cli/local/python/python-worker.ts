@@ -1,3 +1,5 @@
+// The scheduler for Python tasks in a local run. It takes messages from the in-memory broker, dispatches them to the
+// Python processes that request a job, and enforces etas, rate limits, time limits and revokes.
 import { constants } from 'node:os';
 import type { ControlRequest } from '#core/celery/control-message.ts';
 import { claimMessages } from '#io/brokers/memory/memory-claim.ts';
@@ -8,24 +10,24 @@ import type { Answers, Question } from './link-server.ts';
 import type { BeginOrder, Fate, Job, JobBegin, JobEnd, JobProcesses } from './python-job.ts';
 import { WaitingJobs } from './waiting-jobs.ts';
 
-/** As long as a task in TypeScript gets. */
+/** The time that a revoked task gets before it is killed, the same as for a TypeScript task. */
 const revokedGraceMs = 5_000;
-/** As in Celery's pool. */
+/** The time that a task gets after its hard time limit before it is killed, as in Celery's pool. */
 const overdueGraceMs = 100;
 
 export interface PythonWorkerOptions {
   readonly local: LocalEngine;
   readonly queues: LocalQueues;
   readonly clock: WorkerClock;
-  /** Jobs that are handed out at once. One process may have several. */
+  /** Maximum number of jobs in flight. One process may have several. */
   readonly concurrency: number;
   readonly processes?: JobProcesses;
-  /** The result that a task has had on a cluster. */
+  /** Returns the result to replay for a task that already succeeded on a cluster. */
   readonly replayed?: (id: string) => string | undefined;
   readonly onEnd?: (end: JobEnd, about: { readonly pid: number; readonly ranMs: number }) => void;
 }
 
-/** A job that a process has. */
+/** A job that has been dispatched to a process. */
 interface Out {
   readonly job: Job;
   readonly pid: number;
@@ -34,11 +36,14 @@ interface Out {
   fate?: Fate;
   isGone?: true;
   readonly timers: (() => void)[];
-  /** Messages with the same id, such as its retry. They would overtake it, and it would store RETRY over their result. */
+  /**
+   * Messages with the same task id, such as its retry, which wait until this job ends. Otherwise they could overtake
+   * it, and it would overwrite their result with RETRY.
+   */
   readonly followers: Job[];
 }
 
-/** Hands the messages for Python to the processes that ask for one, when they are due, and watches over their time. */
+/** Dispatches due messages to Python processes. */
 export class PythonWorker {
   readonly waiting: WaitingJobs;
   readonly answers: Answers = {
@@ -49,7 +54,10 @@ export class PythonWorker {
   readonly #options: PythonWorkerOptions;
   readonly #due: Job[] = [];
   readonly #out = new Map<string, Out>();
-  /** The last one gets the next job: it has loaded what the tasks before it needed. */
+  /**
+   * The processes that wait for a job. The last one gets the next job, because it has already loaded what the previous
+   * tasks needed.
+   */
   #idle: { readonly pid: number; readonly give: (job: Job | null) => void }[] = [];
   readonly #revoked = new Set<string>();
   #claimed = 0;
@@ -61,12 +69,12 @@ export class PythonWorker {
     this.waiting = new WaitingJobs(options.clock, (job) => this.#makeDue([job]));
   }
 
-  /** No message is due, and no process has one. */
+  /** Whether no message is queued, due or in flight. */
   get isResting(): boolean {
     return this.#out.size === 0 && this.#due.length === 0 && !this.#hasQueued();
   }
 
-  /** How many jobs are handed out, and how many of these have begun. */
+  /** The number of jobs in flight, and how many of them have started. */
   get handedOut(): { readonly all: number; readonly begun: number } {
     return { all: this.#out.size, begun: [...this.#out.values()].filter(({ begin }) => begin !== undefined).length };
   }
@@ -75,7 +83,7 @@ export class PythonWorker {
     return [...this.#out.values()].flatMap(({ begin }) => begin?.id ?? []);
   }
 
-  /** The task that a process runs. */
+  /** Returns the task that a process is running. */
   runIn(pid: number): JobBegin | undefined {
     return [...this.#out.values()].findLast((out) => out.pid === pid && out.begin !== undefined)?.begin;
   }
@@ -87,7 +95,7 @@ export class PythonWorker {
     this.#deal();
   }
 
-  /** Tells the processes that wait for a job that there is none. */
+  /** Replies to all processes that wait for a job that there is none. */
   dismiss(): void {
     for (const { give } of this.#idle.splice(0)) give(null);
   }
@@ -99,7 +107,7 @@ export class PythonWorker {
     this.dismiss();
   }
 
-  /** A process has ended. `status` says how. */
+  /** Handles the exit of a process, and reports its jobs as ended. `status` says how it exited. */
   lose(pid: number, status: string): void {
     this.#idle = this.#idle.filter((each) => each.pid !== pid);
     for (const out of this.#out.values()) {

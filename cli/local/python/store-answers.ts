@@ -1,3 +1,5 @@
+// The request handlers through which Python tasks in a local run use the in-memory broker, results, large values and
+// chord counters.
 import type { LocalEngine } from '../local-engine.ts';
 import { lastResort, type LocalQueues } from '../local-queues.ts';
 import type { Answers, Question } from './link-server.ts';
@@ -6,9 +8,12 @@ export interface StoreAnswersOptions {
   readonly local: LocalEngine;
   readonly queues: LocalQueues;
   readonly clock: { readonly nowMs: () => number };
-  /** Whether the clock shows another time than the machine. */
+  /** Whether the clock of the run differs from the system clock. */
   readonly hasOwnTime: () => boolean;
-  /** Hears the id of each message that a task sends and that the Workflow does not wait for, and its process. */
+  /**
+   * Called for each message that a task sends and that the Workflow does not wait for, with its task id and the
+   * sender's process id.
+   */
   readonly onSent?: (id: string, pid: number) => void;
 }
 
@@ -36,7 +41,7 @@ interface OfChord {
   readonly groupId: string;
 }
 
-/** The broker and the stores of this process, for `transport.py`, `result_backend.py` and `pool_parts.py`. */
+/** Returns the handlers for the requests of `transport.py`, `result_backend.py` and `pool_parts.py`. */
 export function storeAnswers({ local, queues, clock, hasOwnTime, onSent }: StoreAnswersOptions): Answers {
   const { broker, results } = local;
   const orders = new Map<string, number>();
@@ -45,7 +50,8 @@ export function storeAnswers({ local, queues, clock, hasOwnTime, onSent }: Store
     ...valueAnswers(local),
     publish: ({ id, pid, isOfWorkflow, queue, priority, text }: Published) => {
       if (!isOfWorkflow) onSent?.(id, pid);
-      // Every queue exists. The message keeps the name that it was sent to.
+      // Any queue name is accepted: unknown ones go to the fallback queue. The message itself keeps the name that it
+      // was sent to.
       return broker.publish([{ queue: queues.names.includes(queue) ? queue : lastResort, priority, text }]);
     },
     revoke: ({ ids, terminate }: { readonly ids: readonly string[]; readonly terminate: boolean }) =>

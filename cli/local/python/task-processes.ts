@@ -1,19 +1,24 @@
+// The pool of Python processes that run the tasks of `arpeggio run`. It grows on demand up to the concurrency, and
+// stops processes by signal.
 import { systemClock } from '#io/system-clock.ts';
 import type { Answers } from './link-server.ts';
 import type { Job, JobProcesses } from './python-job.ts';
 
-/** The next step of a chain is due a moment before the process of the last one is free. That one should run it. */
+/**
+ * How long a due job waits before a new process is started. The next step of a chain is due just before the process of
+ * the previous step is free, and should reuse that process.
+ */
 const patienceMs = 30;
 const mostFailedStarts = 3;
 
 export interface TaskProcessesOptions {
   readonly most: number;
   readonly onExit: (pid: number, status: string) => void;
-  /** Processes end before they ask for a task, again and again. */
+  /** Called when processes repeatedly exit before they request a job. */
   readonly onFailure: (status: string) => void;
 }
 
-/** Gives orders to `python/arpeggio_local/worker.py`, which starts processes as they are needed. */
+/** Sends commands to `python/arpeggio_local/worker.py`, the main Python process, which starts the task processes. */
 export class TaskProcesses implements JobProcesses {
   readonly answers: Answers = {
     order: () => this.#nextOrder(),
@@ -29,7 +34,7 @@ export class TaskProcesses implements JobProcesses {
   #ordered = 0;
   readonly #alive = new Set<number>();
   readonly #greeted = new Set<number>();
-  /** How to call off the kill of each process that was asked to end. */
+  /** For each process that was asked to exit, a function that cancels its pending SIGKILL. */
   readonly #stopping = new Map<number, () => void>();
   #needed = 0;
   #stopWaiting: (() => void) | undefined;
@@ -71,7 +76,7 @@ export class TaskProcesses implements JobProcesses {
     this.#order({ job, fate });
   }
 
-  /** Lets the main process end. It waits for the others. */
+  /** Tells the main Python process to exit. It waits for the task processes first. */
   close(): void {
     this.need(0);
     for (const callOff of this.#stopping.values()) callOff();
@@ -119,6 +124,6 @@ function signal(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(pid, name);
   } catch {
-    // It has ended already.
+    // The process has already exited.
   }
 }

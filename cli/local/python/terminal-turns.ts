@@ -1,7 +1,9 @@
-/** Leaves the terminal to a debugger. Resolves to a function that takes it back. */
+// A mutex for the terminal, so that only one Python task of a local run shows a debugger prompt at a time.
+
+/** Hands the terminal to the debugger in a process. Resolves to a function that takes it back. */
 export type YieldTerminal = (pid: number) => Promise<() => void>;
 
-/** Gives the terminal to one process at a time. The others wait at their breakpoints. */
+/** Grants the terminal in the order of requests. The other processes wait at their breakpoints. */
 export class TerminalTurns {
   readonly #yieldTo: YieldTerminal;
   readonly #leaving = new Map<number, () => void>();
@@ -11,9 +13,9 @@ export class TerminalTurns {
     this.#yieldTo = yieldTo;
   }
 
-  /** Resolves when it is the turn of this process. */
+  /** Resolves when this process has the terminal. */
   take(pid: number): Promise<void> {
-    // A process that a task has forked speaks in the name of the task.
+    // The mutex is reentrant, because a process that a task has forked uses the pid of the task.
     if (this.#leaving.has(pid)) return Promise.resolve();
     const left = new Promise<void>((resolve) => this.#leaving.set(pid, resolve));
     const taken = this.#last.then(() => (this.#leaving.has(pid) ? this.#yieldTo(pid) : undefined));

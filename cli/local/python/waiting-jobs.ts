@@ -6,7 +6,10 @@ export interface WaitingJob {
   readonly dueMs: number;
 }
 
-/** Messages that wait for their eta, or for their turn under a `rate_limit`. They take no process meanwhile. */
+/**
+ * Holds the Python task messages of a local run until their eta has come and their `rate_limit` allows them to start.
+ * They occupy no process while they wait.
+ */
 export class WaitingJobs {
   readonly #clock: WorkerClock;
   readonly #onDue: (job: Job) => void;
@@ -23,7 +26,7 @@ export class WaitingJobs {
     return [...this.#waiting.values()];
   }
 
-  /** Returns false if the job is due now. */
+  /** Holds a job until it is due. Returns false, without holding it, if it is due now. */
   keep(job: Job, begin: JobBegin): boolean {
     const nowMs = this.#clock.nowMs();
     const etaMs = Math.floor(begin.etaMs ?? 0);
@@ -34,7 +37,7 @@ export class WaitingJobs {
     return true;
   }
 
-  /** Ends the wait of these at once. */
+  /** Makes the matching jobs due immediately. */
   release(isMeant: (begin: JobBegin) => boolean): void {
     for (const [job, { begin }] of this.#waiting) if (isMeant(begin)) this.#wake(job);
   }

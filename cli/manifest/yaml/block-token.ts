@@ -1,3 +1,4 @@
+// Part of the CLI's YAML scanner: scans literal (`|`) and folded (`>`) block scalars.
 import { end, isBlank, isBreak, isBreakOrEnd, type Cursor } from './cursor.ts';
 import { Refused } from './refused.ts';
 import type { Token } from './token.ts';
@@ -7,7 +8,7 @@ const tab = 0x09;
 const hash = 0x23;
 const header = /[|>](?:([+-])([1-9])?|([1-9])([+-])?)?[ \t]*/y;
 
-/** Text in the lines below `|` or `>`. `parent` is the column of the block around, -1 at the root. */
+/** Scans a block scalar. `parent` is the column of the enclosing block, or -1 at the root. */
 export function blockToken(cursor: Cursor, parent: number): Token {
   const start = cursor.at;
   const { digit, chomp } = takeHeader(cursor);
@@ -19,9 +20,9 @@ export function blockToken(cursor: Cursor, parent: number): Token {
 }
 
 interface Header {
-  /** Columns by which the text is indented; 0 where its first line tells. */
+  /** The indentation indicator, or 0 if the first line determines the indentation. */
   readonly digit: number;
-  /** What becomes of the breaks at the end: `-` takes all away, `+` keeps all. */
+  /** The chomping indicator: `-` strips all trailing line breaks, and `+` keeps them all. */
   readonly chomp: string | undefined;
 }
 
@@ -37,13 +38,13 @@ function takeHeader(cursor: Cursor): Header {
 interface Shape {
   readonly isFolded: boolean;
   readonly parent: number;
-  /** 0 where the first line tells it. */
+  /** 0 if the first line determines the indentation. */
   readonly indent: number;
 }
 
 interface Lines {
   readonly text: string;
-  /** The break behind the last line, and those of the empty lines below. */
+  /** The line break after the last line. `breaks` has those of the empty lines that follow. */
   readonly lastBreak: string;
   readonly breaks: string;
 }
@@ -56,7 +57,7 @@ function takeLines(cursor: Cursor, shape: Shape): Lines {
   let lastBreak = '';
   let wasIndented = false;
   while (cursor.column === indent && cursor.code() !== end) {
-    // Lines that are indented further keep their breaks.
+    // More-indented lines are not folded.
     const isIndented = isBlank(cursor.code());
     const joins = shape.isFolded && !wasIndented && !isIndented && lastBreak === '\n';
     text += (joins ? (breaks === '' ? ' ' : '') : lastBreak) + breaks + cursor.takeLine();
@@ -67,7 +68,7 @@ function takeLines(cursor: Cursor, shape: Shape): Lines {
   return { text, lastBreak, breaks };
 }
 
-/** Passes empty lines and the indentation of the next one. */
+/** Skips empty lines, and the indentation of the next line. */
 function takeBreaks(cursor: Cursor, { parent, indent }: Shape): { readonly indent: number; readonly breaks: string } {
   let breaks = '';
   let widest = 0;

@@ -1,10 +1,12 @@
+// The read position of the CLI's YAML scanner, and tests for YAML's classes of whitespace.
+
 const tab = 0x09;
 const space = 0x20;
 
-/** The code behind the last character; no other character of a document has it. */
+/** The sentinel character code after the end of the text. A document cannot contain it. */
 export const end = 0;
 
-/** YAML 1.1 ends lines at LF and CR, and at NEL, LS and PS as well. */
+/** In YAML 1.1, NEL, LS and PS are line breaks as well as LF and CR. */
 export function isBreak(code: number): boolean {
   return code === 0x0a || code === 0x0d || code === 0x85 || code === 0x2028 || code === 0x2029;
 }
@@ -21,7 +23,7 @@ export function isGap(code: number): boolean {
   return isBlank(code) || isBreakOrEnd(code);
 }
 
-/** A place in a document, and where its line began. */
+/** A position in a document, which tracks its line and column. */
 export class Cursor {
   readonly text: string;
   at = 0;
@@ -37,12 +39,12 @@ export class Cursor {
     return this.at - this.#lineStart;
   }
 
-  /** The code of the character that stands here, or so many further on. */
+  /** Returns the code of the character at the cursor, or `ahead` characters after it. */
   code(ahead = 0): number {
     return this.text.charCodeAt(this.at + ahead);
   }
 
-  /** What a pattern with the flag `y` finds here; it is passed. */
+  /** Consumes and returns the match of a sticky (`y`) pattern at the cursor. */
   take(pattern: RegExp): RegExpExecArray | undefined {
     pattern.lastIndex = this.at;
     const found = pattern.exec(this.text) ?? undefined;
@@ -50,7 +52,7 @@ export class Cursor {
     return found;
   }
 
-  /** Passes a line break, and gives what it stands for in text. */
+  /** Consumes a line break, and returns its normalised form. */
   takeBreak(): string {
     const code = this.code();
     this.at += code === 0x0d && this.code(1) === 0x0a ? 2 : 1;
@@ -59,14 +61,14 @@ export class Cursor {
     return code === 0x2028 || code === 0x2029 ? String.fromCharCode(code) : '\n';
   }
 
-  /** Passes the rest of a line, and gives it. */
+  /** Consumes and returns the rest of the line. */
   takeLine(): string {
     const start = this.at;
     while (!isBreakOrEnd(this.code())) this.at += 1;
     return this.text.slice(start, this.at);
   }
 
-  /** Whether `---` or `...` stands here, alone at the beginning of a line. */
+  /** Whether the cursor is at a document marker: `---` or `...` at the start of a line, followed by whitespace. */
   isAtMarker(): boolean {
     if (this.column !== 0) return false;
     const code = this.code();

@@ -1,6 +1,7 @@
+// Part of the CLI's YAML scanner: decides from the character at the cursor which kind of token starts there.
 import { isGap, type Cursor } from './cursor.ts';
 
-/** What begins a token; `plain` for text without quotes. */
+/** The character that starts a token, or `plain` for an unquoted scalar. */
 export type Indicator =
   | '['
   | ']'
@@ -20,13 +21,13 @@ export type Indicator =
   | 'plain';
 
 const everywhere = new Set(['[', ']', '{', '}', ',', '*', '&', '!', "'", '"']);
-/** What begins a token before a blank, and a text before anything else. */
+/** These are indicators if whitespace follows. Otherwise they start a plain scalar. */
 const beforeBlank = new Set(['-', '?', ':']);
 const blocks = new Set(['|', '>']);
-/** No text without quotes begins with these. */
+/** A plain scalar cannot start with these. */
 const reserved = new Set(['#', '%', '@', '`', '|', '>', '\t']);
 
-/** What stands at the cursor, by its character and the next; undefined where no token may begin so. */
+/** Returns the indicator at the cursor, or undefined if no token can start with that character. */
 export function indicatorAt(cursor: Cursor, isInFlow: boolean): Indicator | undefined {
   const character = cursor.text.charAt(cursor.at);
   const isAlone = isGap(cursor.code(1)) || (isInFlow && character !== '-');
@@ -36,7 +37,7 @@ export function indicatorAt(cursor: Cursor, isInFlow: boolean): Indicator | unde
   return reserved.has(character) ? undefined : 'plain';
 }
 
-/** Why no token begins with this character. */
+/** The error message for a character that cannot start a token. */
 export function unknownStart(character: string): string {
   if (character === '\t') return 'a tab stands where spaces have to indent the line';
   if (character === '%') return 'kubectl takes no directives and no text that begins with %; quote the text';

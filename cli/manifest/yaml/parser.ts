@@ -1,20 +1,25 @@
+// The recursive-descent parser of the CLI's YAML reader. It builds a syntax tree from the scanner's tokens, and accepts
+// what libyaml, and therefore kubectl, accepts.
 import { Refused } from './refused.ts';
 import { Scanner } from './scanner.ts';
 import type { SyntaxNode } from './syntax-node.ts';
 import type { Token, TokenKind } from './token.ts';
 
-/** Deeper than anything that a workflow may hold, and well within the stack. */
+/** The maximum nesting depth. It exceeds that of any valid workflow, and cannot overflow the stack. */
 export const deepest = 200;
 
-/** The one object of a document; undefined where nothing stands. Throws `Refused`. */
+/** Parses the root node of a document. Returns undefined for an empty document. Throws `Refused`. */
 export function parseDocument(text: string): SyntaxNode | undefined {
-  // kubectl ends the last line of a file that leaves it open.
+  // kubectl adds a missing final line break.
   return new Parser(new Scanner(text.endsWith('\n') ? text : `${text}\n`)).document();
 }
 
 type Pair = readonly [SyntaxNode, SyntaxNode];
 
-/** `Value`: what belongs to a key of a block, where the dashes of a list may stand in the key's column. */
+/**
+ * The context of a node. `Value` is the value of a key in a block mapping, where the dashes of a list may be in the
+ * key's column.
+ */
 type NodePlace = 'Block' | 'Value' | 'Flow';
 
 interface Properties {
@@ -22,7 +27,7 @@ interface Properties {
   readonly tag?: string | undefined;
 }
 
-/** The grammar of YAML over its tokens, with the liberties that libyaml takes. */
+/** Implements YAML's grammar, with the same leniency as libyaml. */
 class Parser {
   readonly #scanner: Scanner;
   readonly #anchors = new Map<string, SyntaxNode>();
@@ -67,7 +72,7 @@ class Parser {
     return this.#named({ kind: 'Scalar', start: first.end, text: '', isPlain: true, ...properties });
   }
 
-  /** An anchor and a tag, in either order. */
+  /** Parses an optional anchor and an optional tag, in either order. */
   #properties(): Properties {
     const take = (kind: TokenKind): string | undefined =>
       this.#next() === kind ? this.#scanner.take().text : undefined;
@@ -93,7 +98,10 @@ class Parser {
     FlowMappingStart: (start, anchor) => this.#mapping(start, anchor, (pairs) => this.#flowPairs(pairs)),
   };
 
-  /** The anchor stands for the node from its beginning on: an alias within it finds that it is not whole. */
+  /**
+   * Registers the anchor before the node's children are parsed, so that an alias inside the node is detected as
+   * recursive.
+   */
   #named<N extends SyntaxNode>(node: N): N {
     if (node.anchor !== undefined) this.#anchors.set(node.anchor, node);
     return node;
@@ -128,7 +136,7 @@ class Parser {
     this.#endBlock('is no item of the list above: it has no dash, or another indentation');
   }
 
-  /** A list whose dashes stand in the column of its key. */
+  /** Parses a list whose dashes are in the column of its key. */
   #entries(items: SyntaxNode[]): void {
     while (this.#next() === 'BlockEntry') {
       const { end } = this.#scanner.take();
@@ -179,7 +187,7 @@ class Parser {
     });
   }
 
-  /** What stands between brackets, with commas between. */
+  /** Parses the comma-separated items between a pair of brackets. */
   #flow(close: TokenKind, takeItem: () => void): void {
     const open = this.#scanner.take();
     let isFirst = true;

@@ -1,10 +1,11 @@
+// Part of the CLI's YAML scanner: scans anchors, aliases and tags.
 import type { Cursor } from './cursor.ts';
 import { Refused } from './refused.ts';
 import type { Token } from './token.ts';
 
 const anchorName = /[&*]([\w-]+)(?=[\s\0\x85?:,\]}%@`])/y;
 
-/** `&name` or `*name`. */
+/** Scans `&name` or `*name`. */
 export function anchorToken(cursor: Cursor, kind: 'Alias' | 'Anchor'): Token {
   const start = cursor.at;
   const name = cursor.take(anchorName)?.[1];
@@ -20,7 +21,7 @@ const tagText =
   /!(?:<([^>\s]+)>|!([\w;/?:@&=+$,.!~*'()[\]%-]+)|((?![\w-]+!)[\w;/?:@&=+$,.!~*'()[\]%-]*))(?=[\s\0\x85])/y;
 const standard = 'tag:yaml.org,2002:';
 
-/** `!!str`, `!mine` or `!<tag:…>`; of a standard one the short name comes back. */
+/** Scans `!!str`, `!mine` or `!<tag:…>`. A standard tag is returned in its short form. */
 export function tagToken(cursor: Cursor): Token {
   const start = cursor.at;
   const found = cursor.take(tagText);

@@ -1,4 +1,6 @@
-/** Text that is no YAML, or none that kubectl takes: the place, counted from the beginning of the document, and why. */
+/**
+ * Thrown for text that is not valid YAML, or that kubectl would reject. `offset` counts from the start of the document.
+ */
 export class Refused extends Error {
   readonly offset: number;
 

@@ -1,3 +1,5 @@
+// Part of the CLI's YAML scanner: scans plain, single-quoted and double-quoted scalars, including line folding and
+// escapes.
 import { isBlank, isBreak, isGap, type Cursor } from './cursor.ts';
 import { Refused } from './refused.ts';
 import type { Token } from './token.ts';
@@ -5,21 +7,21 @@ import type { Token } from './token.ts';
 const colon = 0x3a;
 const hash = 0x23;
 const tab = 0x09;
-/** What ends a plain scalar within brackets: , ? [ ] { } */
+/** The characters that end a plain scalar inside brackets: , ? [ ] { } */
 const flowEnds = new Set([0x2c, 0x3f, 0x5b, 0x5d, 0x7b, 0x7d]);
 
 interface Surroundings {
-  /** The least column at which a plain scalar goes on in the next line. */
+  /** The minimum column at which a plain scalar continues on the next line. */
   readonly indent: number;
   readonly isInFlow: boolean;
 }
 
 export interface PlainToken extends Token {
-  /** Whether a line ended behind it, so that a key may follow. */
+  /** Whether a line break follows the scalar, so that the next token may be a key. */
   readonly endsLine: boolean;
 }
 
-/** Text without quotes, of one line or of several. */
+/** Scans an unquoted scalar, which may span several lines. */
 export function plainToken(cursor: Cursor, { indent, isInFlow }: Surroundings): PlainToken {
   const start = cursor.at;
   let end = start;
@@ -49,14 +51,17 @@ function takePlainRun(cursor: Cursor, isInFlow: boolean): string {
 }
 
 interface Gap {
-  /** What stands for it between the words around. */
+  /** The text that the whitespace becomes after folding. */
   readonly text: string;
   readonly hasBreak: boolean;
 }
 
 const blanks = /[ \t]*/y;
 
-/** Blanks stay as they are; a line break is a space, and each further one a line break. Tabs may stand from a column on. */
+/**
+ * Consumes and folds whitespace. Spaces within a line are kept, a single line break becomes a space, and each further
+ * one is kept. Tabs are allowed only from the column `tabsFrom`.
+ */
 function takeGap(cursor: Cursor, tabsFrom = 0): Gap {
   const between = cursor.take(blanks)?.[0] ?? '';
   if (!isBreak(cursor.code())) return { text: between, hasBreak: false };
@@ -66,7 +71,7 @@ function takeGap(cursor: Cursor, tabsFrom = 0): Gap {
   return { text: further === '' ? ' ' : further, hasBreak: true };
 }
 
-/** Passes empty lines, and the indentation of the next one. */
+/** Skips empty lines, and the indentation of the next line. */
 function takeBreaks(cursor: Cursor, tabsFrom: number): string {
   let breaks = '';
   for (let code = cursor.code(); isBlank(code) || isBreak(code); code = cursor.code()) {
@@ -101,7 +106,7 @@ const escapes: ReadonlyMap<string, string> = new Map([
 const hexEscape = /\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8}))/y;
 const ordinary = { "'": /[^'\0 \t\n\r\x85\u2028\u2029]+/y, '"': /[^"\\\0 \t\n\r\x85\u2028\u2029]+/y } as const;
 
-/** Text in quotes, of one line or of several. */
+/** Scans a quoted scalar, which may span several lines. */
 export function quotedToken(cursor: Cursor, quote: keyof typeof ordinary): Token {
   const start = cursor.at;
   cursor.at += 1;

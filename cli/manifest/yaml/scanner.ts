@@ -1,3 +1,5 @@
+// The tokenizer of the CLI's YAML reader. It follows libyaml, so that `arpeggio check` reads a manifest exactly as
+// kubectl does. `parser.ts` builds a syntax tree from the tokens.
 import { blockToken } from './block-token.ts';
 import { Cursor, end, isBlank, isBreak } from './cursor.ts';
 import { indicatorAt, unknownStart, type Indicator } from './indicator.ts';
@@ -6,13 +8,13 @@ import { plainToken, quotedToken } from './scalar-token.ts';
 import { anchorToken, tagToken } from './property-token.ts';
 import type { Token, TokenKind } from './token.ts';
 
-/** A token that turns out to be a key when a colon follows it, in its line and not too far away. */
+/** A token that becomes a mapping key if a colon follows on the same line, within `longestKey` characters. */
 interface PossibleKey {
   readonly token: number;
   readonly start: number;
   readonly column: number;
   readonly line: number;
-  /** Nothing but a key may stand there. */
+  /** Only a key is valid at this position. */
   readonly isRequired: boolean;
 }
 
@@ -20,16 +22,19 @@ const longestKey = 1024;
 const tab = 0x09;
 
 /**
- * The tokens of a document, as libyaml finds them, which kubectl reads with: YAML 1.1, where brackets and quotes free
- * from indentation. No library of JavaScript reads so (docs/decisions/0025).
+ * Splits a document into tokens by the rules of libyaml, which kubectl uses: YAML 1.1, where indentation does not
+ * matter inside brackets and quotes. No JavaScript library reads YAML that way (docs/decisions/0025).
  */
 export class Scanner {
   readonly #cursor: Cursor;
-  /** Found and not yet taken. A key is known when its colon is found, and then begins before what was found since. */
+  /**
+   * Tokens that were scanned and not yet consumed. A key is recognised only at its colon, so its token is inserted
+   * before those scanned since.
+   */
   #queue: Token[] = [];
   #head = 0;
   #taken = 0;
-  /** Of each bracket that is open, and of the block around them. */
+  /** The possible key at the block level, and one for each open bracket. */
   readonly #keys: (PossibleKey | undefined)[] = [undefined];
   readonly #keyTokens = new Map<number, PossibleKey>();
   readonly #indents: number[] = [];
@@ -40,7 +45,7 @@ export class Scanner {
     this.#cursor = new Cursor(text);
   }
 
-  /** The next token; it stays. */
+  /** Returns the next token without consuming it. */
   peek(): Token {
     while (this.#head === this.#queue.length || this.#mayBecomeKey()) this.#fetch();
     return this.#queue[this.#head] as Token;
@@ -106,7 +111,7 @@ export class Scanner {
   #skipToToken(): void {
     const cursor = this.#cursor;
     while (true) {
-      // A tab separates words; it never indents.
+      // A tab may separate tokens, but is not allowed as indentation.
       while (isBlank(cursor.code()) && (cursor.code() !== tab || this.#isInFlow || !this.#mayBeKey)) cursor.at += 1;
       if (cursor.text.charAt(cursor.at) === '#') cursor.takeLine();
       if (!isBreak(cursor.code())) return;
@@ -126,7 +131,7 @@ export class Scanner {
   }
 
   #fetchEnd(): void {
-    // No colon comes any more: what might have been a key is none.
+    // No colon can follow now. Advancing the line rules out every possible key.
     this.#cursor.line += 1;
     this.#fetchMarker('StreamEnd', 0);
   }
@@ -152,7 +157,7 @@ export class Scanner {
     this.#addIndicator(kind);
   }
 
-  /** `-` and `?`, each of which begins a block where none is. */
+  /** Scans `-` or `?`, either of which opens a block unless one is open at this column. */
   #fetchEntry(block: TokenKind, kind: TokenKind): void {
     if (!this.#isInFlow) {
       if (!this.#mayBeKey) throw new Refused(this.#cursor.at, 'a list cannot begin in the line of its key');
@@ -238,7 +243,7 @@ export class Scanner {
     this.#keyTokens.delete(key.token);
   }
 
-  /** Whether a colon here would make it a key. */
+  /** Whether a colon at the cursor is close enough to make the token a key. */
   #isNear({ line, start, isRequired }: PossibleKey): boolean {
     if (line === this.#cursor.line && start + longestKey >= this.#cursor.at) return true;
     if (isRequired) throw new Refused(start, noKey);

@@ -1,9 +1,14 @@
-/** A document as it is written, before aliases are followed and words are made into values. Offsets count from its beginning. */
+// The syntax tree that the CLI's YAML parser produces.
+
+/**
+ * A YAML node as written, before aliases are expanded and plain scalars get their types. Offsets count from the start
+ * of the document.
+ */
 export type SyntaxNode = SyntaxScalar | SyntaxSequence | SyntaxMapping | SyntaxAlias;
 
 interface Place {
   readonly start: number;
-  /** The name by which aliases may mean it. */
+  /** The name by which aliases refer to this node. */
   readonly anchor?: string | undefined;
 }
 
@@ -11,7 +16,7 @@ export interface SyntaxScalar extends Place {
   readonly kind: 'Scalar';
   readonly text: string;
   readonly isPlain: boolean;
-  /** Such as `!!str`; absent for most. */
+  /** An explicit tag, such as `!!str`. */
   readonly tag?: string | undefined;
 }
 
@@ -28,6 +33,6 @@ export interface SyntaxMapping extends Place {
 export interface SyntaxAlias extends Place {
   readonly kind: 'Alias';
   readonly name: string;
-  /** Not whole yet where the alias stands within it. */
+  /** The anchored node. It is still incomplete during parsing if the alias is nested inside it. */
   readonly target: SyntaxNode;
 }

@@ -1,3 +1,5 @@
+// The tokens that the CLI's YAML scanner produces and its parser consumes.
+
 export type TokenKind =
   | 'BlockSequenceStart'
   | 'BlockMappingStart'
@@ -18,13 +20,13 @@ export type TokenKind =
   | 'DocumentEnd'
   | 'StreamEnd';
 
-/** A part of YAML as its grammar sees it. */
+/** A lexical token, with its offsets in the document. */
 export interface Token {
   readonly kind: TokenKind;
   readonly start: number;
   readonly end: number;
-  /** Of a scalar, what it says; of an anchor, alias or tag, its name. */
+  /** The content of a scalar, or the name of an anchor, alias or tag. */
   readonly text?: string;
-  /** A scalar without quotes, of which YAML makes numbers and words. */
+  /** Set for an unquoted scalar, which YAML may read as a number, boolean or null. */
   readonly isPlain?: boolean;
 }

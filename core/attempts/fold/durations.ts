@@ -1,10 +1,13 @@
-/** A histogram of time spans in milliseconds. Two of them add up without loss. */
+// A logarithmic histogram of durations, from which the percentiles of the running and waiting times of tasks are
+// estimated. It is stored in Redis as JSON.
+
+/** A histogram of durations in milliseconds. Two histograms can be merged without loss. */
 export interface Durations {
   count: number;
   sumMs: number;
   minMs: number;
   maxMs: number;
-  /** Bucket `n + 1` counts the spans around `2 ** (n / 4)` ms, so its middle is within a tenth of each of them. */
+  /** Bucket `n + 1` counts the durations around `2 ** (n / 4)` ms, so its midpoint is within 10% of each of them. */
   readonly buckets: Record<number, number>;
 }
 
@@ -15,7 +18,7 @@ export function noDurations(): Durations {
 }
 
 export function addDuration(durations: Durations, ms: number): void {
-  // Bucket 0 holds the spans of 0 ms.
+  // Bucket 0 counts the durations of 0 ms.
   const bucket = ms < 1 ? 0 : 1 + Math.round(Math.log2(ms) * bucketsADoubling);
   durations.buckets[bucket] = (durations.buckets[bucket] ?? 0) + 1;
   widen(durations, { count: 1, sumMs: ms, minMs: ms, maxMs: ms });
@@ -35,10 +38,10 @@ function widen(sum: Durations, more: Omit<Durations, 'buckets'>): void {
   sum.sumMs += more.sumMs;
 }
 
-/** The span that this part of all spans does not exceed. */
+/** Estimates a quantile. `fraction` is between 0 and 1. */
 export function quantileMs({ count, minMs, maxMs, buckets }: Durations, part: number): number {
   let passed = 0;
-  // Keys that are whole numbers come in rising order.
+  // JavaScript iterates over integer keys in ascending order.
   for (const [bucket, inBucket] of Object.entries(buckets)) {
     passed += inBucket;
     if (passed < count * part) continue;

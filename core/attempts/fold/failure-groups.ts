@@ -1,3 +1,5 @@
+// Groups the failed attempts of a task by error type and pattern, as an error tracker does, with counts, examples and a
+// traceback for each group. The groups are stored in Redis, and the data API serves them as TaskFailures.
 import { anyErrorOf, patternOf, typeOfError } from '../error-pattern.ts';
 import { countingSteps, keptLimits, stepStart } from './kept-limits.ts';
 import { attemptName, latestOf, packAttempts, unpackAttempts, type EndedAttempt } from './recorded-attempt.ts';
@@ -9,17 +11,20 @@ export interface FailureGroup {
   readonly type: string;
   /** The error without the parts that vary. */
   readonly pattern: string;
-  /** The error itself while all are the same, otherwise the pattern. */
+  /** The exact error as long as all attempts had the same one, otherwise the pattern. */
   error: string;
   count: number;
   retried: number;
   firstAtMs: number;
   lastAtMs: number;
   readonly firstImage: string;
-  /** The counts of the last hour by minute, and all counts by hour. The keys are the steps' starts. */
+  /**
+   * Counts per minute for the last hour, and per hour for the whole retention time. Keyed by the start of the time
+   * bucket.
+   */
   byMinute: Record<string, number>;
   byHour: Record<string, number>;
-  /** `packAttempts` of the latest. */
+  /** The latest attempts, encoded by `packAttempts`. */
   examples: string;
   traceback?: { readonly id: string; readonly text: string };
 }
@@ -35,7 +40,7 @@ export function kindOfError({ error = '', state }: EndedAttempt): Pick<FailureGr
   return { type: state === 'Rejected' ? 'Reject' : typeOfError(error), pattern: patternOf(error) };
 }
 
-/** The group that has an attempt, or would get it. */
+/** Finds the existing group to which an attempt belongs. */
 export function groupOf(groups: readonly FailureGroup[], attempt: EndedAttempt): FailureGroup | undefined {
   const { type, pattern } = kindOfError(attempt);
   const ofType = groups.filter((group) => group.task === attempt.task && group.type === type);
@@ -44,12 +49,15 @@ export function groupOf(groups: readonly FailureGroup[], attempt: EndedAttempt):
   );
 }
 
-/** Without the groups that were last seen too long ago. */
+/** Filters out the groups whose last failure is older than the retention time. */
 export function recentGroups(groups: readonly FailureGroup[], nowMs: number): FailureGroup[] {
   return groups.filter(({ lastAtMs }) => lastAtMs > nowMs - keptLimits.ageMs);
 }
 
-/** Adds failures to the groups of a task, and drops the groups that were seen longest ago. Changes `before`. */
+/**
+ * Adds failures to the groups of a task, and drops the least recently seen groups beyond the limit. Mutates the groups
+ * of `before`.
+ */
 export function withFailures(
   before: readonly FailureGroup[],
   failures: readonly EndedAttempt[],
@@ -66,7 +74,7 @@ export function withFailures(
   return groups.sort((one, other) => other.lastAtMs - one.lastAtMs).slice(0, keptLimits.failureGroups);
 }
 
-/** How many failures a group has from the step on that has `sinceMs`. */
+/** Counts the failures of a group, starting with the time bucket that contains `sinceMs`. */
 export function countSince({ byMinute, byHour }: FailureGroup, sinceMs: number, nowMs: number): number {
   const [counts, stepMs] = nowMs - sinceMs <= hourMs ? [byMinute, minuteMs] : [byHour, hourMs];
   return Object.values(stepsFrom(counts, stepStart(sinceMs, stepMs))).reduce((sum, count) => sum + count, 0);

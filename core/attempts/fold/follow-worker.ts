@@ -1,3 +1,6 @@
+// Applies a worker's batches of attempt events to what the operator knows about that worker: which attempts it is
+// running, and which have ended. Batches that were written twice are skipped, and attempts that were running when the
+// worker restarted end as `Lost`.
 import { unknownCause, type DeathCause } from '../../deaths/death-cause.ts';
 import type { TaskAttemptState } from '../../resources/queue-contents/task-attempt.ts';
 import { noteLimits, type AttemptNote, type AttemptState } from '../attempt-note.ts';
@@ -11,44 +14,50 @@ import {
 } from './recorded-attempt.ts';
 import { countedOutcomeOf } from './tally.ts';
 
-/** What is known of the worker in one pod. */
+/** The tracked state of the worker in one pod. */
 export interface FollowedWorker {
   readonly at: AttemptPod;
   readonly podUid: string;
   readonly startedAtMs: number;
   readonly serial: number;
-  /** By the operator's clock. */
+  /** When the worker's last batch was read, by the operator's clock. */
   readonly heardAtMs: number;
   readonly ended: number;
   readonly failed: number;
   readonly running: readonly BegunAttempt[];
-  /** Whether attempts of it are remembered as given up (`late-ends.ts`). */
+  /** Whether some of its attempts are remembered as abandoned (see `late-ends.ts`). */
   readonly hasGivenUp?: true;
-  /** Attempts that were lost when it last started again, before the cause was known. */
+  /** Attempts that were lost in the worker's last restart, while the cause of its death was not known yet. */
   readonly unexplained?: Unexplained | undefined;
 }
 
 export interface Unexplained {
-  /** Of the worker that died. */
+  /** When the worker that died had started. */
   readonly startedAtMs: number;
   readonly attempts: readonly EndedAttempt[];
 }
 
-/** What notes do not say, and the operator knows of one namespace. */
+/** What the operator knows about one namespace, and attempt events do not contain. */
 export interface ClusterFacts {
   /** Undefined if there is no such pod. */
   readonly podNamed: (pod: string) => (Release & { readonly uid: string }) | undefined;
-  /** Why the worker died that began in a pod at this time. Undefined, like the function, if that is not known. */
+  /**
+   * Returns the cause of death of the worker that started in a pod at this time. If the cause is unknown, the result or
+   * the function itself is undefined.
+   */
   readonly causeOf?: (podUid: string, startedAtMs: number) => DeathCause | undefined;
   readonly taskQueueOf: (wireName: string) => string;
-  /** How long a message had waited that was taken from the queue at this time. Undefined if that is unknown. */
+  /**
+   * Estimates how long a message had waited if it was taken from the queue at this time. Returns undefined if that is
+   * unknown.
+   */
   readonly estimateWaitMs: (wireName: string, atMs: number) => number | undefined;
 }
 
 export interface Followed {
   readonly worker: FollowedWorker;
   readonly ended: readonly EndedAttempt[];
-  /** By the name of the attempt. */
+  /** Keyed by `attemptName`. */
   readonly tracebacks: ReadonlyMap<string, string>;
 }
 
@@ -65,10 +74,13 @@ const states: Readonly<Record<Exclude<AttemptState, 'Begun'>, TaskAttemptState>>
   Replaced: 'Replaced',
 };
 
-/** A worker may note the start of an attempt while it makes a roll call. */
+/**
+ * A snapshot of running attempts may miss those that began up to this long before it, because an attempt can start
+ * while the worker builds the snapshot.
+ */
 export const rollCallTakesMs = 2_000;
 
-/** Applies the batches of one worker, the oldest first. Each attempt ends once. */
+/** Applies the batches of one worker, oldest first. Each attempt ends only once. */
 export function followWorker(
   before: FollowedWorker | undefined,
   batches: readonly [NoteBatch, ...NoteBatch[]],
@@ -99,7 +111,7 @@ function newWorker({ worker, podUid, startedAtMs }: NoteBatch): FollowedWorker {
   return { at, podUid, startedAtMs, serial: 0, heardAtMs: 0, ended: 0, failed: 0, running: [] };
 }
 
-/** What was known of a pod stays when it is gone. */
+/** Updates the worker with the facts of its pod. The last known facts are retained after the pod is deleted. */
 function withPod(worker: FollowedWorker, cluster: ClusterFacts): FollowedWorker {
   const found = cluster.podNamed(worker.at.pod);
   if (found === undefined) return worker;
@@ -111,7 +123,7 @@ type End = Pick<EndedAttempt, 'state' | 'endedAtMs' | 'error' | 'untilMs'>;
 
 export const startedAgain = 'started again';
 
-/** The end of the attempts whose worker has gone. */
+/** Builds the outcome of attempts that were lost with their worker. `what` says what happened to the worker. */
 export function lostWith(what: string, atMs: number, cause: DeathCause = unknownCause): End {
   return { state: 'Lost', endedAtMs: atMs, error: `WorkerLost('${cause}: its worker ${what}')`, untilMs: undefined };
 }
@@ -151,7 +163,7 @@ class WorkerAttempts {
   }
 
   read({ notes, running, tracebacks = {}, atMs }: NoteBatch): void {
-    // The roll call also brings attempts whose first note was lost.
+    // The snapshot also reveals attempts whose `Begun` event was lost.
     for (const note of running ?? []) this.running.set(keyOf(note), this.#begun(note));
     for (const note of notes) {
       if (note.attempt === 'Begun') this.running.set(keyOf(note), this.#begun(note));
@@ -162,7 +174,7 @@ class WorkerAttempts {
     this.giveUp(atMs - rollCallTakesMs, end, new Set(running.map(keyOf)));
   }
 
-  /** Ends the attempts that began before this time, except those that are `spared`, and returns them. */
+  /** Ends the attempts that began before `beforeMs`, except those in `spared`, and returns them. */
   giveUp(beforeMs: number, end: End, spared: ReadonlySet<string> = new Set()): readonly EndedAttempt[] {
     const before = this.ended.length;
     for (const [key, attempt] of this.running) {
@@ -176,7 +188,8 @@ class WorkerAttempts {
   #end(note: AttemptNote, state: TaskAttemptState, tracebacks: Readonly<Record<string, string>>): void {
     const { endedAtMs = note.beganAtMs, error, untilMs, id, mergedInto } = note;
     const ended = endedAttempt(this.#begun(note), this.#at, { state, endedAtMs, error, untilMs });
-    // One run counts as one success or failure, and only its time and wait say something about the task.
+    // A duplicate call counts as `Merged`, so that one execution is one success or failure. Only the primary call's
+    // running and waiting times describe the task.
     const isMerged = mergedInto !== undefined && state !== 'Revoked';
     this.ended.push(isMerged ? { ...ended, state: 'Merged', mergedInto, waitedMs: undefined } : ended);
     this.running.delete(keyOf(note));

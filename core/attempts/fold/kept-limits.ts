@@ -1,28 +1,34 @@
+// Limits on the age, number and size of what the operator retains in Redis about task attempts, and the time buckets in
+// which it counts them.
+
 const [minuteMs, hourMs, mebibyte] = [60_000, 3_600_000, 1024 * 1024];
 
-/** What is kept of the attempts of one namespace in one Redis. */
+/** Retention limits for the attempts of one namespace in one Redis. */
 export const keptLimits = {
-  /** What is older is dropped, except the latest attempts and the releases of a name that still runs. */
+  /** Older data is dropped, except for the latest attempts and the releases of a task name that is still in use. */
   ageMs: 8 * 24 * hourMs,
-  /** Further task names count as `otherTasks`. */
+  /** Maximum number of task names. Further names are counted as `otherTasks`. */
   names: 300,
-  /** A name that has not been seen for so long makes room for a new one. */
+  /** At the limit, a name that has not been seen for this long is evicted for a new one. */
   nameYieldsAfterMs: 24 * hourMs,
-  /** For each name. They stay when busier tasks have pushed it out of the rings. */
+  /** Per task name. These attempts remain even when busier tasks have evicted the name from the ring buffers. */
   latestAttempts: 10,
   releases: 6,
   failureGroups: 12,
-  /** Further errors of one type in one task form a single group. */
+  /** Maximum number of failure groups per task and error type. Further errors share one catch-all group. */
   groupsOfType: 5,
   examples: 5,
 } as const;
 
-/** The lists that drop their oldest entries, with their bytes. A flood of successes pushes out no failure. */
+/**
+ * The size of each ring buffer, a list that drops its oldest entries. They are separate so that a flood of successes
+ * evicts no failure.
+ */
 export const ringBytes = { succeeded: 4 * mebibyte, others: 4 * mebibyte, tracebacks: 2 * mebibyte } as const;
 
 export type RingName = keyof typeof ringBytes;
 
-/** The steps in which attempts are counted, and how far back each kind of step reaches. */
+/** The sizes of the time buckets in which attempts are counted, and how long the buckets of each size are retained. */
 export const countingSteps = [
   { stepMs: minuteMs, reachMs: 2 * hourMs },
   { stepMs: hourMs, reachMs: keptLimits.ageMs },
@@ -30,7 +36,7 @@ export const countingSteps = [
 
 export const otherTasks = '(other)';
 
-/** When the step begins that has this time. */
+/** Returns the start of the time bucket that contains `atMs`. */
 export function stepStart(atMs: number, stepMs: number): number {
   return Math.floor(atMs / stepMs) * stepMs;
 }

@@ -1,18 +1,20 @@
+// Prevents an attempt from being counted twice. The operator abandons the attempts of an unresponsive worker and counts
+// them as `Lost` or `Unknown`, but a worker that was only disconnected may report their real ends later.
 import { attemptName, type EndedAttempt } from './recorded-attempt.ts';
 
-/** An attempt that was given up is remembered for so long. */
+/** How long an abandoned attempt is remembered. */
 export const givenUpKeptMs = 24 * 3_600_000;
 
 export interface SortedEnds {
   /** The first end of each attempt. Only these are counted. */
   readonly first: readonly EndedAttempt[];
-  /** Further ends of attempts that were given up before. */
+  /** Later ends of attempts that were already abandoned. */
   readonly late: readonly EndedAttempt[];
-  /** The names of the attempts that are given up now. */
+  /** The names of the newly abandoned attempts. */
   readonly givenUp: readonly string[];
 }
 
-/** A worker that was cut off may tell the end of an attempt that counts as lost already. `before` has their names. */
+/** Separates first ends from late ones. `before` has the names of the attempts that were abandoned earlier. */
 export function sortEnds(ended: readonly EndedAttempt[], before: readonly string[]): SortedEnds {
   if (before.length === 0 && !ended.some(isGivenUp)) return { first: ended, late: [], givenUp: [] };
   const counted = new Set(before);

@@ -1,25 +1,27 @@
+// Estimates how long tasks waited in a queue. Celery's messages do not say when they were sent. But a queue delivers
+// its oldest message first, and periodic readings of its depth show since when that message has been there.
 import { noteFlow, waitsSince, type FlowReading, type QueueFlow } from '../../traffic/queue-flow.ts';
 
-/** From `atMs` on, the oldest message of the queue was one that came at `sinceMs`. */
+/** From `atMs` on, the oldest message of the queue was one that arrived at `sinceMs`. */
 interface Head {
   readonly atMs: number;
   readonly sinceMs: number | 'empty' | 'unknown';
 }
 
-/** A worker takes a message before its task begins, and a reading in between no longer shows the message. */
+/**
+ * Looks back this far from a task's start, because a worker takes the message before the task begins, and a reading in
+ * between no longer shows it.
+ */
 const takenBeforeMs = 300;
-/** Notes are read within seconds. */
+/** How much history is retained. Attempt events are read within seconds. */
 const keptMs = 120_000;
 
-/**
- * Estimates how long the tasks of one queue waited. Celery's messages do not say when they were sent. But a queue hands
- * out its oldest message, and readings of its depth show since when that one has been there.
- */
+/** Estimates the waiting times of one queue from readings of its depth. */
 export class QueueWaits {
   #heads: Head[] = [];
   /** Undefined while the queue is empty. */
   #flow: QueueFlow | undefined;
-  /** The time of a first reading that found messages. Nobody knows when those came. */
+  /** The time of a first reading that already found messages, whose arrival times are unknown. */
   #blindAtMs: number | undefined;
 
   see(reading: FlowReading): void {
@@ -31,13 +33,16 @@ export class QueueWaits {
     this.#note({ atMs, sinceMs: sinceMs === this.#blindAtMs ? 'unknown' : sinceMs });
   }
 
-  /** For a time in which the queue cannot be read, or does not hand out its oldest message first. */
+  /**
+   * Marks waiting times as unknown from now on, because the queue cannot be read or does not deliver its oldest message
+   * first.
+   */
   loseSight(atMs: number): void {
     this.#flow = undefined;
     this.#note({ atMs, sinceMs: 'unknown' });
   }
 
-  /** Undefined if it is unknown. */
+  /** Estimates how long a task that began at this time had waited. Returns undefined if that is unknown. */
   waitedMs(beganAtMs: number): number | undefined {
     const sinceMs = this.#heads.findLast(({ atMs }) => atMs <= beganAtMs - takenBeforeMs)?.sinceMs ?? 'unknown';
     if (sinceMs === 'unknown') return undefined;

@@ -1,3 +1,5 @@
+// Tracks the gaps in the attempt record, the Redis list to which workers write attempt events. A gap is a period for
+// which events may be missing. The data API warns of the gaps that affect a response.
 import { keptLimits } from './kept-limits.ts';
 
 export const gapCauses = {
@@ -7,20 +9,20 @@ export const gapCauses = {
   Unreadable: 'notes were unreadable, or their namespace is unknown',
 } as const;
 
-/** A time of which attempts may be missing. */
+/** A period for which attempts may be missing. */
 export interface RecordGap {
   readonly cause: keyof typeof gapCauses;
   readonly fromMs: number;
   readonly untilMs: number;
-  /** Empty if it concerns all namespaces that use the record. */
+  /** Empty if the gap affects all namespaces that use the record. */
   readonly namespace: string;
 }
 
-/** How far the record of one place has been read. */
+/** How far the operator has read one attempt record. */
 export interface RecordProgress {
-  /** When the record began: the time of its first note, or when an operator first found it empty. */
+  /** When the record began: the time of its first event, or when an operator first found it empty. */
   readonly sinceMs: number;
-  /** All notes that were written before this time have been read. */
+  /** All events that were written before this time have been read. */
   readonly readUntilMs: number;
   readonly gaps: readonly RecordGap[];
   /** The operator's `records.maxAge`, if it is set. */
@@ -35,7 +37,10 @@ export function knownSinceMs({ sinceMs, maxAgeMs = Infinity }: RecordProgress, n
 const mostGaps = 20;
 const joinWithinMs = 60_000;
 
-/** Joins gaps that are close. Beyond the limit the two oldest become one, so no gap is forgotten. */
+/**
+ * Adds gaps, and merges those that are close in time. Beyond the limit the two oldest are merged, so that no gap is
+ * forgotten.
+ */
 export function withGaps(before: readonly RecordGap[], added: readonly RecordGap[], nowMs: number): RecordGap[] {
   const gaps = before.filter(({ untilMs }) => untilMs > nowMs - keptLimits.ageMs);
   for (const gap of added) {

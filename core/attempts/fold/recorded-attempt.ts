@@ -1,7 +1,9 @@
+// The types of running and ended task attempts as the operator records them, and the compact encoding in which ended
+// attempts are stored in Redis.
 import { jsonIn } from '../../base/json-fields.ts';
 import { attemptStates, type TaskAttemptState } from '../../resources/queue-contents/task-attempt.ts';
 
-/** The pods of one template of a pool. A text is empty if it is unknown. */
+/** A release: the pods of one pod template of a pool. A field is empty if it is unknown. */
 export interface Release {
   readonly pool: string;
   readonly revision: string;
@@ -15,10 +17,10 @@ export interface AttemptPod extends Release {
 
 export interface BegunAttempt {
   readonly id: string;
-  /** As in its note. It is not kept once the attempt has ended. */
+  /** As in `AttemptEvent`. Not stored once the attempt has ended. */
   readonly stepId?: string | undefined;
   readonly task: string;
-  /** The TaskQueue, if there is one. */
+  /** The name of the TaskQueue, if there is one. */
   readonly queue: string;
   readonly retries: number;
   readonly beganAtMs: number;
@@ -36,7 +38,7 @@ export interface EndedAttempt extends BegunAttempt {
   readonly mergedInto?: string;
 }
 
-/** The name of its object. It stays the same when the attempt ends. */
+/** The name of the attempt's TaskAttempt object. It stays the same when the attempt ends. */
 export function attemptName({ id, retries, beganAtMs }: Pick<BegunAttempt, 'id' | 'retries' | 'beganAtMs'>): string {
   return `${id.replaceAll(/[^\w.-]/g, '_')}.${retries}.${beganAtMs}`;
 }
@@ -57,7 +59,10 @@ type Row = readonly [
   mergedInto?: string,
 ];
 
-/** Attempts as one text, some 70 bytes each: names that they share stand once. A state is its place in `attemptStates`. */
+/**
+ * Encodes attempts as one string, at about 70 bytes each. Names that attempts have in common are stored once, and a
+ * state is stored as its index in `attemptStates`.
+ */
 export function packAttempts(attempts: readonly EndedAttempt[]): string {
   const places = new Map<string, number>();
   const sources: Source[] = [];
@@ -76,7 +81,7 @@ export function packAttempts(attempts: readonly EndedAttempt[]): string {
   return JSON.stringify([sources, rows]);
 }
 
-/** Inverse of `packAttempts`. Empty for any other text. */
+/** Inverse of `packAttempts`. Returns an empty list for any other text. */
 export function unpackAttempts(text: string | undefined): readonly EndedAttempt[] {
   try {
     const [sources, rows] = jsonIn(text) as readonly [readonly Source[], readonly Row[]];
@@ -108,7 +113,7 @@ export function unpackAttempts(text: string | undefined): readonly EndedAttempt[
   }
 }
 
-/** The `most` attempts that ended last, the newest first. */
+/** Returns the `limit` attempts that ended last, newest first. */
 export function latestOf(attempts: readonly EndedAttempt[], most: number): readonly EndedAttempt[] {
   return attempts
     .toReversed()

@@ -1,19 +1,31 @@
+// Decides what happens to a worker that has stopped writing attempt events: whether its running attempts count as lost,
+// and whether the operator forgets it. Also adds the cause of a worker's death to attempts that were lost before it was
+// known.
 import type { DeathCause } from '../../deaths/death-cause.ts';
 import { noteTimes } from '../attempt-note.ts';
 import { endedAttempt, lostWith, startedAgain, type FollowedWorker } from './follow-worker.ts';
 import type { EndedAttempt } from './recorded-attempt.ts';
 
-/** A busy worker that has missed three roll calls is dead, unless its lease says otherwise. */
+/**
+ * A busy worker that has missed three snapshots of its running attempts is considered dead, unless its lease says
+ * otherwise.
+ */
 export const silentAfterMs = 3 * noteTimes.rollCallMs;
 
 export interface WorkerSigns {
   readonly hasPod: boolean;
   /** Whether its lease says that it has tasks. Undefined while leases are unknown. */
   readonly isBusy: boolean | undefined;
-  /** Since when the operator has read the record without a break. Silence before that proves nothing. */
+  /**
+   * Since when the operator has read the attempt record without interruption. A lack of events before that proves
+   * nothing.
+   */
   readonly listeningSinceMs: number;
   readonly nowMs: number;
-  /** Why the worker died that began in its pod at this time. Undefined, like the function, if that is not known. */
+  /**
+   * Returns the cause of death of the worker that started in this pod at this time. If the cause is unknown, the result
+   * or the function itself is undefined.
+   */
   readonly causeOf?: (startedAtMs: number) => DeathCause | undefined;
 }
 
@@ -21,16 +33,19 @@ export interface SilenceVerdict {
   /** Undefined if the worker is to be forgotten. */
   readonly worker: FollowedWorker | undefined;
   readonly ended: readonly EndedAttempt[];
-  /** Attempts that were counted as lost before, now with their cause. */
+  /** Attempts that were already counted as lost, now with their cause. */
   readonly explained?: readonly EndedAttempt[];
 }
 
-/** What follows for a worker whose notes have all been read. Undefined if nothing changes. */
+/** Checks a worker whose events have all been read. Returns undefined if nothing changes. */
 export function judgeSilence(worker: FollowedWorker, signs: WorkerSigns): SilenceVerdict | undefined {
   return explainLate(worker, signs) ?? giveUpSilent(worker, signs);
 }
 
-/** Of two ends of one attempt, the later is shown. */
+/**
+ * Ends lost attempts again, now with their cause and one millisecond later, because the later of two ends is the one
+ * shown.
+ */
 function explainLate({ unexplained, ...worker }: FollowedWorker, signs: WorkerSigns): SilenceVerdict | undefined {
   const cause = unexplained && signs.causeOf?.(unexplained.startedAtMs);
   if (unexplained === undefined || cause === undefined) return undefined;

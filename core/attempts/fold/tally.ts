@@ -1,3 +1,5 @@
+// The statistics of a set of ended task attempts: a counter for each outcome, and histograms of running and waiting
+// times. The operator stores one tally per task name and time bucket, and one per release.
 import type { TaskAttemptState } from '../../resources/queue-contents/task-attempt.ts';
 import { addDuration, addDurations, noDurations, type Durations } from './durations.ts';
 import type { EndedAttempt } from './recorded-attempt.ts';
@@ -6,9 +8,9 @@ export const countedOutcomes = ['succeeded', 'failed', 'retried', 'lost', 'other
 
 export type CountedOutcome = (typeof countedOutcomes)[number];
 
-/** The sum of some attempts that ended. */
+/** The statistics of a set of ended attempts. */
 export interface Tally extends Record<CountedOutcome, number> {
-  /** Only of attempts that succeeded: a release that fails at once would otherwise look fast. */
+  /** Running times of successful attempts only. Otherwise a release that fails immediately would look fast. */
   readonly ran: Durations;
   readonly waited: Durations;
 }
@@ -35,7 +37,7 @@ export function countIn(tally: Tally, { state, beganAtMs, endedAtMs, waitedMs }:
   if (waitedMs !== undefined) addDuration(tally.waited, waitedMs);
 }
 
-/** Returns `sum`, which it has changed. */
+/** Adds `more` to `sum` in place, and returns `sum`. */
 export function addTally(sum: Tally, more: Tally): Tally {
   for (const outcome of countedOutcomes) sum[outcome] += more[outcome];
   addDurations(sum.ran, more.ran);

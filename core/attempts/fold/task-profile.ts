@@ -1,3 +1,5 @@
+// Maintains the stored profile of each task name: its statistics per release and its latest attempts. Also limits the
+// number of task names that are tracked in a namespace.
 import { keptLimits, otherTasks } from './kept-limits.ts';
 import { latestOf, packAttempts, unpackAttempts, type EndedAttempt, type Release } from './recorded-attempt.ts';
 import { countIn, emptyTally, type Tally } from './tally.ts';
@@ -8,14 +10,17 @@ export interface ReleaseTally extends Release {
   readonly tally: Tally;
 }
 
-/** What is kept of one task name, beside its counts over time and its failures. */
+/** What is stored for one task name, besides its time series and its failure groups. */
 export interface TaskProfile {
   readonly releases: readonly ReleaseTally[];
-  /** `packAttempts` of the latest. */
+  /** The latest attempts, encoded by `packAttempts`. */
   readonly latest: string;
 }
 
-/** Changes the releases of `before`. An attempt whose pod the operator has never seen belongs to no release. */
+/**
+ * Adds attempts to a profile. Mutates the releases of `before`. An attempt whose pod the operator has never seen
+ * belongs to no release.
+ */
 export function withAttempts(before: TaskProfile | undefined, attempts: readonly EndedAttempt[]): TaskProfile {
   const releases = [...(before?.releases ?? [])];
   for (const attempt of attempts) {
@@ -37,13 +42,16 @@ export function withAttempts(before: TaskProfile | undefined, attempts: readonly
 }
 
 export interface NamedAttempts {
-  /** By the name under which they count. */
+  /** Keyed by the name under which the attempts are counted, which may be `otherTasks`. */
   readonly byName: ReadonlyMap<string, readonly EndedAttempt[]>;
-  /** Names that are too old, or have made room. */
+  /** Names that have expired, or were evicted for new ones. */
   readonly dropped: readonly string[];
 }
 
-/** Keeps the number of names within its limit. `seenAtMs` has the known names, and when each was last seen. */
+/**
+ * Groups attempts by task name, keeping the number of names within its limit. `seenAtMs` has the known names, and when
+ * each was last seen.
+ */
 export function nameAttempts(
   attempts: readonly EndedAttempt[],
   seenAtMs: ReadonlyMap<string, number>,

@@ -1,20 +1,25 @@
+// Groups ended task attempts by time for storage in Redis: into statistics per minute and per hour, and into the packed
+// entries of the ring buffers that list recent attempts.
 import { countingSteps, stepStart } from './kept-limits.ts';
 import { packAttempts, type EndedAttempt } from './recorded-attempt.ts';
 import { countIn, emptyTally, type Tally } from './tally.ts';
 
-/** A minute or an hour. */
+/** A time bucket of a minute or an hour. */
 export interface TimeStep {
   readonly stepMs: number;
   readonly startMs: number;
 }
 
 export interface StepTallies extends TimeStep {
-  /** For how long the step is still needed. */
+  /** How much longer the bucket must be retained. */
   readonly keptMs: number;
   readonly byName: Map<string, Tally>;
 }
 
-/** Counts attempts in the minute and in the hour in which they ended. One from a clock that is ahead counts now. */
+/**
+ * Counts attempts in the minute and in the hour in which they ended. An end time in the future, from a skewed clock,
+ * counts as now.
+ */
 export function tallyBySteps(
   byName: ReadonlyMap<string, readonly EndedAttempt[]>,
   nowMs: number,
@@ -37,7 +42,7 @@ export function tallyBySteps(
   });
 }
 
-/** The attempts in one entry of a ring ended less than this time before its `atMs`. */
+/** The attempts in one entry of a ring buffer ended less than this long before its `atMs`. */
 export const entrySpanMs = 10_000;
 const attemptsInEntry = 200;
 

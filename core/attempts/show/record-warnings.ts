@@ -1,28 +1,36 @@
+// Builds the warnings that the data API attaches to responses about task attempts when data may be missing or stale:
+// the attempt record has gaps, began late, or is not being read by any operator.
 import { gapCauses, knownSinceMs, type RecordProgress } from '../fold/record-gaps.ts';
 import { timeOf } from './task-object.ts';
 
 export interface RecordState {
   readonly progress: RecordProgress | undefined;
-  /** When the oldest batch was written that no operator has read. */
+  /** When the oldest batch that no operator has read was written. */
   readonly unreadSinceMs: number | undefined;
 }
 
 export interface AskedTime {
   readonly namespace: string;
-  /** Undefined for all that is kept. */
+  /** Undefined if the request covers all retained data. */
   readonly sinceMs: number | undefined;
   /** When the oldest TaskQueue of the connection was created. No pool can have run a task before that. */
   readonly inUseSinceMs: number;
   readonly nowMs: number;
 }
 
-/** An operator reads each second, and a new leader takes over within this time. */
+/**
+ * Unread batches of this age cause a warning. An operator reads every second, and a new leader takes over within this
+ * time.
+ */
 const lateAfterMs = 20_000;
-/** The operator starts the record when it opens a connection, which it does within this time of its first TaskQueue. */
+/**
+ * The operator starts the record when it opens a connection, which happens within this time after the connection's
+ * first TaskQueue is created.
+ */
 const recordStartGraceMs = 120_000;
 const shownGaps = 3;
 
-/** What an answer about this time may lack, in sentences. */
+/** Returns a sentence for each reason why a response about this period may be incomplete. */
 export function recordWarnings({ progress, unreadSinceMs = Infinity }: RecordState, asked: AskedTime): string[] {
   const { namespace, sinceMs, nowMs } = asked;
   const gaps = (progress?.gaps ?? []).filter(

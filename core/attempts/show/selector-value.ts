@@ -1,4 +1,6 @@
-/** A selector cannot hold a blank or one of `,=!()`. So these are written as in a URL. */
+// Escapes a value, such as a task name, for use in a label or field selector of a request to the data API.
+
+/** A selector cannot contain whitespace or any of `,=!()`, so these are percent-encoded as in a URL. */
 export function selectorValue(text: string): string {
   return text.replaceAll(/[\s,=!()%\\]/g, (each) => encodeURIComponent(each).replace(/[!()]/, percentOf));
 }

@@ -1,3 +1,5 @@
+// Converts running, scheduled and ended task attempts into the TaskAttempt objects of the data API, and defines their
+// sort order and their columns in `kubectl get`.
 import { defined } from '../../base/defined.ts';
 import { msOf } from '../../base/iso-date.ts';
 import type { ApiObject } from '../../queue-contents/api-object.ts';
@@ -14,7 +16,10 @@ export function showRunning(attempt: BegunAttempt, at: AttemptPod, namespace: st
   return { ...showBegun(attempt, at, namespace), state: 'Running', runSeconds: secondsOf(nowMs - attempt.beganAtMs) };
 }
 
-/** The errors of a task that is given up because of earlier workers. The worker that says so does not run it. */
+/**
+ * Matches the errors of a task that is failed because earlier workers died with it. The worker that reports such an
+ * error has not run the task.
+ */
 const givenUpUnrun = /^PoisonMessage\(.*died while they ran|^WorkerLostError\(.*the worker that had it before/;
 
 export function showEnded(attempt: EndedAttempt, namespace: string): TaskAttempt {
@@ -27,7 +32,7 @@ export function showEnded(attempt: EndedAttempt, namespace: string): TaskAttempt
   };
 }
 
-/** Undefined for a message without an eta. */
+/** Converts a message that waits in the schedule. Returns undefined if it has no eta. */
 export function showScheduled(entry: ListEntry, queue: string, namespace: string): TaskAttempt | undefined {
   const message = messageIn(entry);
   const { task, id, eta } = factsOf({ ...message, isCut: true }, { mostCharacters: 0 });
@@ -51,8 +56,8 @@ function showBegun(attempt: BegunAttempt, at: AttemptPod, namespace: string): Om
 }
 
 /**
- * A text by which attempts sort, and after which a list continues: the running ones from the longest, the scheduled ones
- * from the next, then the ended ones from the latest.
+ * Returns the sort key of an attempt, which is also the cursor for pagination. Running attempts come first (longest
+ * running first), then scheduled ones (next due first), then ended ones (latest first).
  */
 export function orderOf({ state, startTime, dueTime, endTime, metadata }: TaskAttempt): string {
   const place = `${metadata.namespace}/${metadata.name}`;
@@ -61,10 +66,13 @@ export function orderOf({ state, startTime, dueTime, endTime, metadata }: TaskAt
   return `2 ${farMs - msOf(endTime ?? '')} ${place}`;
 }
 
-/** Any time up to the year 9999 leaves a difference of sixteen digits. */
+/**
+ * End times are subtracted from this to sort in descending order. The difference has sixteen digits for any time up to
+ * the year 9999.
+ */
 const farMs = 2e15;
 
-/** When the attempt with this order ended. Undefined if it has not. */
+/** Extracts the end time from a sort key. Returns undefined if the attempt has not ended. */
 export function endedAtMsIn(order: string): number | undefined {
   const [, left] = /^2 (\d{16}) /.exec(order) ?? [];
   return left === undefined ? undefined : farMs - Number(left);

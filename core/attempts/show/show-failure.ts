@@ -1,3 +1,4 @@
+// Converts a stored failure group into a TaskFailure object of the data API, and defines its columns in `kubectl get`.
 import { defined } from '../../base/defined.ts';
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import { ageText, type Column } from '../../queue-contents/table.ts';

@@ -1,3 +1,5 @@
+// Converts the stored statistics of a task name into a TaskSummary object of the data API: counts, percentiles, a time
+// series, and how the latest release changed the running time. Also defines its columns in `kubectl get`.
 import { defined } from '../../base/defined.ts';
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import type { Column } from '../../queue-contents/table.ts';
@@ -11,20 +13,20 @@ import { nameFor, secondsOf, secondsText, shownRelease, taskObject, timeOf } fro
 
 export type TaskSummary = ApiObject<'TaskSummary'> & TaskSummaryFields;
 
-/** What the Redis servers of a namespace have of one task name. */
+/** The data of one task name, collected from all Redis servers of a namespace. */
 export interface TaskFacts {
   readonly namespace: string;
   readonly task: string;
-  /** By the start of the step. */
+  /** Keyed by the start of the time bucket. */
   readonly steps: Map<number, Tally>;
   readonly releases: ReleaseTally[];
   running: number;
   lastAtMs: number | undefined;
-  /** Since when the record is kept. */
+  /** When the attempt record began. */
   recordedSinceMs: number;
 }
 
-/** The steps that cover the time since `sinceMs`, the oldest first. */
+/** Returns the time buckets that cover the period since `sinceMs`, oldest first. */
 export function stepsSince(sinceMs: number, nowMs: number): readonly [TimeStep, ...TimeStep[]] {
   const { stepMs } = countingSteps.find(({ reachMs }) => nowMs - sinceMs <= reachMs) ?? countingSteps[1];
   const firstMs = stepStart(Math.min(nowMs, Math.max(sinceMs, nowMs - keptLimits.ageMs)), stepMs);
@@ -75,13 +77,14 @@ function spreadOf(durations: Durations): TaskFigures['runSeconds'] {
   return { count, mean: secondsOf(sumMs / count), p50, p95, max: secondsOf(maxMs) };
 }
 
-/** Fewer runs say nothing about a release. */
+/** A release with fewer successful attempts is not compared. */
 const leastRuns = 3;
 
 /**
- * Compares the release that ran the task last with the one that did before. After a rollback that is not the order in
- * which they were first seen. During a rollout both run it, and the one that began later is the new one.
- * Undefined while a newer release has too few runs: the change would be that of an earlier release.
+ * Compares the running time in the release that ran the task last with that in the release before it. After a rollback,
+ * that is not the order in which they were first seen. During a rollout both run the task, and the one that began later
+ * is the new one. Returns undefined while a newer release has too few attempts, because the change would be that of an
+ * earlier release.
  */
 function changeOf(releases: readonly ReleaseTally[]): TaskSummaryFields['sinceRelease'] {
   const measured = releases.filter(({ tally }) => tally.ran.count >= leastRuns).sort((a, b) => b.lastAtMs - a.lastAtMs);
@@ -107,7 +110,7 @@ function changeOf(releases: readonly ReleaseTally[]): TaskSummaryFields['sinceRe
   };
 }
 
-/** An old pod ends its last task up to so long after a new pod has ended one. */
+/** How long after a new pod has finished a task an old pod may still finish its last one. */
 function rolloutMs({ tally }: ReleaseTally): number {
   return tally.ran.maxMs + 60_000;
 }

@@ -1,3 +1,5 @@
+// Converts the tracked state of a worker pod into a TaskWorker object of the data API, which lists the tasks that the
+// pod is running, and defines its columns in `kubectl get`.
 import type { ApiObject } from '../../queue-contents/api-object.ts';
 import type { Column } from '../../queue-contents/table.ts';
 import type { TaskWorkerFields } from '../../resources/queue-contents/task-worker.ts';

@@ -1,3 +1,5 @@
+// Helpers for the data API objects that are built from recorded task attempts (TaskAttempt, TaskFailure, TaskSummary,
+// TaskWorker): their metadata, URL-safe names, and the formatting of times.
 import { chanceOf } from '../../base/chance.ts';
 import { defined } from '../../base/defined.ts';
 import { durationText } from '../../base/duration-text.ts';
@@ -6,13 +8,13 @@ import type { ApiObject } from '../../queue-contents/api-object.ts';
 import { dataApiGroupVersion } from '../../resources/queue-contents/data-api-group.ts';
 import type { Release } from '../fold/recorded-attempt.ts';
 
-/** The common part of the objects that are made from the record of attempts. */
+/** Builds the `apiVersion`, `kind` and `metadata` of an object. */
 export function taskObject<Kind extends string>(kind: Kind, namespace: string, name: string): ApiObject<Kind> {
   const metadata = { name, namespace, uid: `${namespace}.${name}`, creationTimestamp: null, labels: {} };
   return { apiVersion: dataApiGroupVersion, kind, metadata };
 }
 
-/** A name that may stand in a path. It ends with a hash if `task` alone would not tell it from others. */
+/** Returns an object name that is safe in a URL path. It ends with a hash if `task` alone would not be unique. */
 export function nameFor(task: string, distinction = ''): string {
   const safe = task.replaceAll(/[^\w.-]|^\./g, '_');
   if (safe === task && task !== '' && distinction === '') return task;
@@ -28,12 +30,12 @@ export function secondsOf(ms: number): number {
   return Math.max(0, Math.round(ms)) / 1_000;
 }
 
-/** For a cell of a table. */
+/** Formats seconds for a table cell. */
 export function secondsText(seconds: number | undefined): string | undefined {
   return seconds === undefined ? undefined : durationText(seconds * 1_000);
 }
 
-/** The parts of a release that are known. */
+/** Returns the fields of a release that are known. */
 export function shownRelease({ pool, revision, image }: Release): Partial<Release> {
   return defined({ pool: pool || undefined, revision: revision || undefined, image: image || undefined });
 }

@@ -1,3 +1,5 @@
+// Turns the label and field selectors of a list request for task attempts, failures, summaries or workers into a
+// filter. Besides plain fields it supports a time range (`since`, `until`) and a text search (`text`).
 import { parseDurationMs } from '../../base/duration.ts';
 import { msOf } from '../../base/iso-date.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
@@ -6,22 +8,25 @@ import { attemptStates } from '../../resources/queue-contents/task-attempt.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
-/** What the selectors of a list ask for. */
+/** The filter that the selectors of a list request describe. */
 export interface TaskSelection {
-  /** Undefined if it is not named. */
+  /** Undefined if no selector sets it. */
   readonly sinceMs: number | undefined;
   readonly untilMs: number | undefined;
-  /** The fields that are named. */
+  /** The fields that the selectors mention. */
   readonly keys: readonly string[];
-  /** The values of which a field must have one. Undefined if it may have others. */
+  /** Returns the values to which the selectors restrict a field, or undefined if it may have others. */
   readonly valuesOf: (field: string) => readonly string[] | undefined;
   /** Whether `field` may have this value. */
   readonly allows: (field: string, value: string) => boolean;
-  /** `searched` is what the selector `text` looks into. */
+  /** Whether an object matches. `searched` is the text in which the selector `text` searches. */
   readonly isWanted: (fields: Texts, searched?: string) => boolean;
 }
 
-/** Reads selectors. Labels and fields mean the same here. `known` are the keys of the kind. Fails with a sentence. */
+/**
+ * Builds the filter. Label and field selectors mean the same here. `known` are the selectable fields of the kind. Fails
+ * with a message for the user.
+ */
 export function taskSelectionOf(
   given: readonly Requirement[],
   known: readonly string[],
@@ -55,7 +60,7 @@ function isIn(searched: string, { operator, values }: Requirement): boolean {
   return values.some((word) => searched.toLowerCase().includes(word.toLowerCase())) === (operator === 'In');
 }
 
-/** NaN for a text that is no time. */
+/** Parses a time, or a duration before now. Returns NaN if the value is neither. */
 function timeIn(requirement: Requirement | undefined, nowMs: number): number | undefined {
   if (requirement === undefined) return undefined;
   const [text = ''] = requirement.operator === 'In' ? requirement.values : [];

@@ -1,9 +1,14 @@
+// Lists every Celery setting and says whether it works in a Celery pool, or what the pool replaces it with. The manual,
+// the launcher's list of known settings and the pool's condition messages are built from this table.
 import { transportOptions } from './transport-options.ts';
 import { replaced, works, type SettingVerdict } from './verdict.ts';
 
 const unlessKept = 'Unless the app [keeps its result store](../operate/celery-pools.md#what-the-app-keeps).';
 
-/** `python/arpeggio_launcher/app_settings.py` has the values. A test compares its names with these. */
+/**
+ * The settings that a pool overrides. `python/arpeggio_launcher/app_settings.py` has their values, and a test compares
+ * its names with these.
+ */
 const replacedSettings: readonly SettingVerdict[] = [
   replaced(
     'broker_url broker_read_url broker_write_url broker_host broker_port broker_user broker_password broker_vhost',
@@ -150,7 +155,7 @@ const plain: readonly SettingVerdict[] = [
     worker_redirect_stdouts_level`),
 ];
 
-/** What a pool does with each setting of the tested releases of Celery, under its present name. */
+/** What a pool does with each setting of the tested Celery releases, under the setting's current name. */
 export const appSettings: readonly SettingVerdict[] = [
   ...replacedSettings,
   ...withNotes,
@@ -158,7 +163,7 @@ export const appSettings: readonly SettingVerdict[] = [
   ...transportOptions,
 ];
 
-/** For each setting that a pool replaces, by what. */
+/** What replaces each setting that a pool overrides. */
 export const replacedBy: ReadonlyMap<string, string> = new Map(
   appSettings.flatMap((row) => (row.verdict === 'Replaced' ? row.names.map((name) => [name, row.by] as const) : [])),
 );

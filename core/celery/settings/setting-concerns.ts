@@ -1,15 +1,19 @@
+// Turns the unsafe Celery settings that a pool's workers report into the reason and message of the pool's
+// `SettingsSafe` condition. Harmless findings are in `setting-notices.ts`.
 import type { SettingsSafeReason } from '../../resources/reasons.ts';
 import type { Notice } from './setting-notices.ts';
 
-/** What workers told about the settings of their application: by reason, the tasks or values in question. */
+/** What workers reported about their app's settings: for each reason, the affected tasks or values. */
 export type Concerns = Readonly<Record<string, readonly string[]>>;
 
-/** The most tasks or values that the message names for one concern. Each missing queue is named. */
+/** Maximum number of tasks or values that a message lists for one concern. Missing queues are always all listed. */
 const mostNamed = 5;
 
 type Concern = Exclude<SettingsSafeReason, 'AllSafe' | Notice>;
 
-/** A sentence for each concern, with the way out. The first that was found gives the condition its reason. */
+/**
+ * The message for each concern, including the fix. The first concern found, in this order, is the condition's reason.
+ */
 const sentences: Readonly<Record<Concern, (what: string) => string>> = {
   ResultsElsewhere: (what) =>
     `the workers store results by ${what}, where no workflow finds them: add ResultBackend to spec.celery.keep, or take backend out of the app and its tasks`,
@@ -39,7 +43,7 @@ const sentences: Readonly<Record<Concern, (what: string) => string>> = {
     `the app sends tasks to ${what}, where they wait for ever if no other worker takes them: create a TaskQueue with this queueName, and list it in spec.queues of a pool`,
 };
 
-/** The settings that would lose, double or hide work (`python/arpeggio_launcher/unsafe_settings.py`). */
+/** Describes the settings that would lose, duplicate or hide work (`python/arpeggio_launcher/unsafe_settings.py`). */
 export function troublesOf(concerns: Concerns): readonly { readonly reason: Concern; readonly sentence: string }[] {
   return (Object.keys(sentences) as Concern[]).flatMap((reason) => {
     const names = (concerns[reason] ?? []).slice(0, reason === 'QueueMissing' ? undefined : mostNamed);

@@ -1,10 +1,9 @@
+// Informational messages about an app's Celery settings, for a pool's condition and for `kubectl arpeggio init`. The
+// launcher reports the names of the settings (`python/arpeggio_launcher/named_settings.py`), but never their values,
+// which may contain passwords.
 import { celeryReleases } from '../launcher-terms.ts';
 import { replacedBy } from './app-settings.ts';
 
-/**
- * What a pool's condition and `kubectl arpeggio init` say about the names that the launcher has found
- * (`python/arpeggio_launcher/named_settings.py`). Values are never told: they may hold passwords.
- */
 const sentences = {
   CeleryUntested: (releases) =>
     `Celery ${releases.join(', ')} is newer than ${celeryReleases.newest}, the last release with which pools are tested: try your tasks, upgrade Arpeggio, or install Celery ${celeryReleases.newest}`,
@@ -19,7 +18,7 @@ const sentences = {
 
 export type Notice = keyof typeof sentences;
 
-/** `found` has the names by reason. The most important notice comes first. */
+/** `found` lists the reported names by reason. The most important notice comes first. */
 export function noticesOf(
   found: Readonly<Record<string, readonly string[]>>,
 ): readonly { readonly reason: Notice; readonly sentence: string }[] {

@@ -1,3 +1,5 @@
+// Lists each key of Celery's `broker_transport_options` and `result_backend_transport_options`, and says whether it
+// works in a Celery pool or what the pool replaces it with. Part of the table in `app-settings.ts`.
 import { replaced, works, type SettingVerdict } from './verdict.ts';
 
 const within =

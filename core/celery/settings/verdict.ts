@@ -1,4 +1,7 @@
-/** What a pool does with some settings of a Celery app, or with one option of its worker. */
+// The row type, and its constructors, for the tables that say whether each Celery setting or worker option works in a
+// pool, is replaced, or is refused.
+
+/** What a pool does with a group of Celery settings, or with one option of its worker. */
 export type SettingVerdict = {
   /** A key of a dictionary follows the name of its setting, after a dot. */
   readonly names: readonly string[];

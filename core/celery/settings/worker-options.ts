@@ -1,8 +1,9 @@
 import { refused, replaced, works, type SettingVerdict } from './verdict.ts';
 
 /**
- * Each option of `celery worker`, and of `celery` before it. The API server refuses those in `celery.args` that would
- * contradict the pool or its queues (`core/resources/celery-worker.ts`).
+ * Lists each command-line option of `celery` and `celery worker`, and says whether it works in a Celery pool, is
+ * replaced, or is refused. The API server rejects the options in `celery.args` that would contradict the pool or its
+ * queues (`core/resources/celery-worker.ts`).
  */
 export const workerOptions: readonly SettingVerdict[] = [
   refused('--app -A', 'the app stands in celery.app'),

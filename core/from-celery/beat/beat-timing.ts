@@ -1,3 +1,5 @@
+// Converts the `schedule` of a Celery beat entry (a crontab, an interval or a timedelta, as Python prints it) to the
+// `cron` or `every` of a CronWorkflow.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
 import { parseCronLine } from '#core/schedules/cron-line.ts';
@@ -12,7 +14,7 @@ export interface BeatTiming {
 
 const unitSeconds: Readonly<Record<string, number>> = { second: 1, minute: 60, hour: 3_600, day: 86_400 };
 
-/** The times of an entry of `beat_schedule`, from what Python prints of its `schedule`. The error is a clause. */
+/** The error is a clause that says why the schedule cannot be converted. */
 export function beatTiming(schedule: unknown): Result<BeatTiming, string> {
   const text = typeof schedule === 'string' ? schedule : '';
   if (/^<\w*crontab: /.test(text)) return cronTiming(text);
@@ -31,7 +33,7 @@ function cronTiming(printed: string): Result<BeatTiming, string> {
   return ok({ timing: { cron: [text.value], ...days }, isRounded: false });
 }
 
-/** `1.33 hours` becomes the roundest interval that Celery prints like that: 80 minutes. */
+/** Undoes Celery's rounding: `1.33 hours` becomes the roundest interval that prints like that, 80 minutes. */
 function printedInterval(count: string, unit: number): Result<BeatTiming, string> {
   const seconds = Number(count) * unit;
   const rounded = [3_600, 60, 1].map((step) => Math.round(seconds / step) * step);

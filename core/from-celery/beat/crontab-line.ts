@@ -1,3 +1,4 @@
+// Converts the printed form of a Celery `crontab` to a standard cron line with the same times.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { cronFields, parseCronField, rangeOf, type CronField } from '#core/schedules/cron-line.ts';
 
@@ -10,8 +11,8 @@ const orders: ReadonlyMap<string, readonly CronField[]> = new Map([
 ]);
 
 /**
- * The cron line for what Python prints of a crontab, such as `<crontab: 0 3 * * mon (m/h/dM/MY/d)>`. With `days: Both`
- * it has the same times. A field keeps its text if that means the same here.
+ * Converts text such as `<crontab: 0 3 * * mon (m/h/dM/MY/d)>`. The line has the same times when used with `days:
+ * Both`. A field keeps its text if that means the same in a cron line.
  */
 export function crontabLine(printed: string): Result<string, string> {
   const [, body = '', legend = ''] = /^<\w*crontab: (.*) \((\S+)\)>$/s.exec(printed) ?? [];
@@ -35,7 +36,7 @@ function fieldText(text: string, field: CronField): string | undefined {
   return asItIs.ok && asItIs.value.join() === wanted.join() ? text : wanted.join();
 }
 
-/** Of a list, tuple, set or range of Python. Undefined for any other text. */
+/** The values of a Python list, tuple, set or range. Undefined for any other text. */
 function collectionValues(text: string): readonly number[] | undefined {
   const range = /^range\((\d{1,2}),(-?\d{1,3})(?:,(-?\d+))?\)$/.exec(text);
   if (range !== null) {
@@ -46,7 +47,10 @@ function collectionValues(text: string): readonly number[] | undefined {
   return items?.split(',').map(Number);
 }
 
-/** As Celery reads a text: it looks only at the beginning of each part, and knows each name in each field. */
+/**
+ * Parses a field as Celery does: it matches only the start of each part, and accepts month and weekday names in every
+ * field.
+ */
 function textValues(text: string, field: CronField): readonly number[] {
   return text.split(',').flatMap((part) => {
     const match = /^(?:(\w+?)-(\w+)|\*)(?:\/(\w+))?/.exec(part);

@@ -1,3 +1,5 @@
+// Translates the `beat_schedule` of a Celery app into CronWorkflow specs, for `arpeggio from-celery --beat`. Entries
+// that cannot be translated are reported, not dropped silently.
 import { defined } from '#core/base/defined.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
@@ -16,7 +18,7 @@ import { beatTiming } from './beat-timing.ts';
 export interface TranslatedBeat {
   readonly schedules: readonly { readonly name: string; readonly spec: CronWorkflowSpec }[];
   readonly notes: readonly string[];
-  /** A sentence for each entry that got no schedule. */
+  /** An explanation for each entry that could not be translated. */
   readonly leftOut: readonly string[];
 }
 
@@ -26,7 +28,7 @@ interface Reading {
   readonly servesHighestFirst: boolean;
 }
 
-/** CronWorkflows for the `beat_schedule` of an app: in what `celery inspect conf --json` prints, in settings, or alone. */
+/** Accepts the output of `celery inspect conf --json`, the app's settings, or the bare `beat_schedule`. */
 export function translateBeat(value: unknown, servesHighestFirst: boolean): Result<TranslatedBeat, string> {
   const notes = new Notes();
   const settings = settingsIn(value, notes);
@@ -67,7 +69,7 @@ function settingsIn(value: unknown, notes: Notes): Fields | undefined {
     );
     return { beat_schedule: value };
   }
-  // Every worker answers `inspect conf` under its own name.
+  // Each worker's reply to `inspect conf` is under its own name.
   const answers = inner.filter((answer) => entriesIn(answer) !== undefined);
   if (new Set(answers.map((answer) => Object.keys(entriesIn(answer) ?? {}).join())).size > 1)
     notes.add('workers', 'the workers have different entries, and only the first counts; ask one alone with -d');

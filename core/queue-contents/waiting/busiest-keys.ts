@@ -1,9 +1,11 @@
+// Selects the keys of a keyed queue that have the most waiting and running tasks, for the queue's Backlog in the data
+// API.
 import type { BacklogFields } from '../../resources/queue-contents/backlog.ts';
 import type { BusyKey } from '../../resources/queue-contents/parked.ts';
 import { shownKey } from './parked-facts.ts';
 
 export interface KeyCount extends Pick<BusyKey, 'waiting' | 'running' | 'merged'> {
-  /** As it is stored (`open-lines.lua`). */
+  /** The key in its stored form (see `open-lines.lua`). */
   readonly key: string;
 }
 
@@ -14,7 +16,9 @@ export interface KeyCounts {
 
 const MOST_KEYS = 20;
 
-/** The keys with the most tasks. Keys are data of users, so only `withNames` names them. */
+/**
+ * Returns the keys with the most tasks. Keys are user data, so their values are included only if `withNames` is set.
+ */
 export function busiestKeys(
   { keys, isWhole }: KeyCounts,
   withNames: boolean,

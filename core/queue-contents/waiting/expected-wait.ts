@@ -1,3 +1,5 @@
+// Estimates when a waiting task will start, from its position in the queue, its eta, and the rate at which workers took
+// tasks in the last minute.
 import { msOf } from '../../base/iso-date.ts';
 import type { TaskQueue } from '../../resources/task-queue.ts';
 import { perSecondOf } from '../../traffic/queue-flow.ts';
@@ -7,12 +9,15 @@ export interface PacedQueue {
   readonly status?: Pick<NonNullable<TaskQueue['status']>, 'rateOut' | 'rateTaken' | 'waiting'> | undefined;
 }
 
-/** Whether its tasks may begin in another order than they came in. */
+/** Whether the queue is keyed, in which case its tasks may start in a different order than they arrived. */
 export function isKeyed({ spec: { perKey, unique = [] } }: Pick<PacedQueue, 'spec'>): boolean {
   return perKey !== undefined || unique.length > 0;
 }
 
-/** How long workers need for so many tasks at the pace of the last minute. Undefined if they take none, or nobody counts. */
+/**
+ * Estimates how long workers need for this number of tasks, at the rate of the last minute. Returns undefined if they
+ * take none, or if the rate is not measured.
+ */
 export function secondsFor(tasks: number, { spec, status = {} }: PacedQueue): number | undefined {
   const perSecond = perSecondOf(status.rateTaken ?? status.rateOut) ?? 0;
   return spec.paused === true || perSecond === 0 ? undefined : Math.ceil(tasks / perSecond);
@@ -28,10 +33,10 @@ export interface WaitingAt {
   readonly eta: string | undefined;
 }
 
-/** The seconds until a waiting task begins, at least one. Undefined if that is not known. */
+/** Estimates the seconds until a waiting task starts, at least one. Returns undefined if that is unknown. */
 export function expectedWaitSeconds(task: WaitingAt, queue: PacedQueue, nowMs: number): number | undefined {
   const untilEta = Math.ceil((msOf(task.eta ?? '') - nowMs) / 1_000) || 0;
-  // When it is due, a scheduled task goes behind all that wait.
+  // When a scheduled task becomes due, it is queued behind all waiting tasks.
   const tasks = task.isScheduled ? queue.status?.waiting : task.position;
   if (tasks === undefined || queue.spec.paused === true) return undefined;
   if (tasks === 0) return untilEta > 0 ? untilEta : undefined;

@@ -1,12 +1,15 @@
+// Counts the waiting tasks of a queue by task name, so that the data API can say what is ahead of a task, such as
+// "5,000 resize, 799 email".
+
 /** How many tasks have one name. */
 export interface NameCount {
   readonly task: string;
   readonly count: number;
 }
 
-/** Further names are not counted: names may have ids in them. */
+/** Further names are not counted. The limit is needed because names may contain ids. */
 const MOST_NAMES = 200;
-/** People read no more. */
+/** The number of names that are shown to users. */
 const FEW = 5;
 
 /** Counts tasks by name. */
@@ -32,7 +35,10 @@ export class NameCounts {
     return this.#counts.get(task) ?? 0;
   }
 
-  /** The commonest names, as many as take so many characters as JSON, in the order in which they first came. */
+  /**
+   * Returns the most common names that fit into this number of characters of JSON, in the order in which they were
+   * first seen.
+   */
   fitting(characters: number): readonly NameCount[] {
     let left = characters;
     const all = this.#all();
@@ -41,8 +47,8 @@ export class NameCounts {
   }
 
   /**
-   * The few commonest names among so many tasks. If more were counted, workers have taken some since, and most likely
-   * those of the names that came first.
+   * Returns the most common names among `tasks` tasks. If more than that were counted, workers have taken some since,
+   * most likely those with the names that were seen first.
    */
   fewOf(tasks = Infinity): readonly NameCount[] {
     const all = this.#all();

@@ -1,22 +1,27 @@
+// Converts what the broker reports about a parked message, which is one that waits in a per-key queue, into the
+// `parked` field of a QueuedTask: its key, why it waits, and for how long at least.
 import { defined } from '../../base/defined.ts';
 import { plainJson } from '../../base/plain-text.ts';
 import type { Parked } from '../../resources/queue-contents/parked.ts';
 
-/** What the broker says of a parked message. */
+/** What the broker reports about a parked message. */
 export interface ParkedFacts extends Pick<Parked, 'reason' | 'ahead' | 'running' | 'survivor'> {
-  /** As it is stored (`open-lines.lua`). */
+  /** The key in its stored form (see `open-lines.lua`). */
   readonly key: string;
   readonly maxInFlight?: number;
   readonly soonestMs?: number;
 }
 
-/** Hidden characters are spelt out, not removed: two keys that differ must not look alike. */
+/**
+ * Decodes a stored key for display. Invisible characters are escaped instead of removed, so that two different keys
+ * never look the same.
+ */
 export function shownKey(stored: string): Pick<Parked, 'line' | 'key'> {
   if (!stored.startsWith('=')) return { line: stored === '' ? 'NoKey' : 'Unreadable' };
   return { line: 'Key', key: plainJson(JSON.stringify(stored.slice(1))).slice(1, -1) };
 }
 
-/** `rateLimit` is that of `perKey`, as its author wrote it. */
+/** `rateLimit` is `perKey.rateLimit` as it is written in the spec. */
 export function parkedOf({ key, maxInFlight, soonestMs, ...facts }: ParkedFacts, rateLimit?: string): Parked {
   const limit = facts.reason === 'RateLimit' ? rateLimit : maxInFlight?.toString();
   const soonestSeconds = soonestMs === undefined ? undefined : Math.max(0, Math.ceil(soonestMs / 1_000));

@@ -1,3 +1,5 @@
+// Turns the selectors of a list request for QueuedTasks into a filter on waiting messages. It also says which parts of
+// each message the filter needs, so that the data API reads no more than that.
 import { taskSelectionOf } from '../../attempts/show/task-selection.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { contentName } from '../content-name.ts';
@@ -9,14 +11,14 @@ interface Message {
   readonly mark: string;
 }
 
-/** What the selectors of a list of waiting tasks ask for. */
+/** The filter that the selectors of a list of waiting tasks describe. */
 export interface WaitingChoice {
-  /** Whether they choose among the tasks of a queue. Then all of it is looked at. */
+  /** Whether the selectors filter the tasks within a queue. If so, the entire queue is scanned. */
   readonly isSearch: boolean;
   readonly needsMarks: boolean;
-  /** Whether a message that does not say its name may be one of those that are meant. */
+  /** Whether the filter depends on task names, so that a message whose name is unknown might be a match. */
   readonly needsNames: boolean;
-  /** Undefined if no task of this queue is chosen. */
+  /** Returns the predicate for the messages of a queue, or undefined if none of them can match. */
   readonly within: (queue: {
     readonly namespace: string;
     readonly name: string;
@@ -25,7 +27,9 @@ export interface WaitingChoice {
 
 const ofTasks = ['task', 'taskId', 'text', 'metadata.name'];
 
-/** `text` is a part of the name or the id, in any case. Fails with a sentence. */
+/**
+ * Builds the filter. `text` matches a part of the task's name or id, ignoring case. Fails with a message for the user.
+ */
 export function waitingChoiceOf(
   labels: readonly Requirement[],
   fields: readonly Requirement[],
@@ -34,7 +38,8 @@ export function waitingChoiceOf(
   const selection = taskSelectionOf([...labels.filter(isOwn), ...fields], ['queue', 'task', 'taskId', 'text'], 0);
   if (!selection.ok) return selection;
   const { keys, allows, isWanted } = selection.value;
-  // Tools list everything with their own labels. No waiting task has those, so nothing is searched for them.
+  // Kubernetes tools list every resource with their own labels. No waiting task has such labels, so these requests scan
+  // nothing.
   const mayHaveAny = isSelected(
     {},
     labels.filter((each) => !isOwn(each)),

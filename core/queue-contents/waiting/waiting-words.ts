@@ -1,14 +1,16 @@
+// Formats the text that tells a user where a task waits and why: its position, the tasks ahead of it, its key and its
+// expected wait. Used in the columns of `kubectl get` and by `kubectl arpeggio why`.
 import { durationText } from '../../base/duration-text.ts';
 import type { Parked } from '../../resources/queue-contents/parked.ts';
 import type { QueuedTaskFields } from '../../resources/queue-contents/queued-task.ts';
 import type { NameCount } from './name-counts.ts';
 
-/** `5,800` */
+/** Formats a count with thousands separators: `5,800`. */
 export function numberText(count: number): string {
   return String(count).replaceAll(/\B(?=(\d{3})+$)/g, ',');
 }
 
-/** `5,000 nap, 799 echo, 12 others`, for so many tasks in all. */
+/** Formats counts by task name: `5,000 nap, 799 echo, 12 others`. `tasks` is the total. */
 export function namesText(names: readonly NameCount[], tasks: number): string {
   const others = tasks - names.reduce((sum, { count }) => sum + count, 0);
   const named = names.map(({ task, count }) => `${numberText(count)} ${task === '' ? 'without a name' : task}`);
@@ -16,18 +18,18 @@ export function namesText(names: readonly NameCount[], tasks: number): string {
   return [...named, ...(others > 0 ? [rest] : [])].join(', ');
 }
 
-/** `about 24m`. Seconds beside minutes would claim more than is known. */
+/** Formats a wait: `about 24m`. A minute or more is rounded to minutes, because the estimate is no more precise. */
 export function waitText(seconds: number): string {
   return `about ${durationText((seconds < 60 ? Math.max(1, seconds) : Math.round(seconds / 60) * 60) * 1_000)}`;
 }
 
-/** `key "acme"`. One whose name the reader may not see is `a key`. */
+/** Formats a key for a sentence: `key "acme"`, or `a key` if the reader may not see its value. */
 export function keyText({ line, key }: Pick<Parked, 'line' | 'key'>): string {
   if (line === 'Key') return key === undefined ? 'a key' : `key "${key}"`;
   return line === 'NoKey' ? 'the tasks without a key' : 'the unreadable tasks';
 }
 
-/** `"acme"`, for a table. The quotes tell a key from the words in brackets. */
+/** Formats a key for a table: `"acme"`. The quotes distinguish it from placeholders such as `(no key)`. */
 export function keyCell({ line, key }: Pick<Parked, 'line' | 'key'>): string {
   if (line === 'Key') return key === undefined ? '(hidden)' : `"${key}"`;
   return line === 'NoKey' ? '(no key)' : '(unreadable)';
@@ -53,7 +55,7 @@ const parkedWords: Readonly<Record<Parked['reason'], (parked: Parked) => string>
   Outcome: () => 'for a worker to store the outcome of the task into which it is merged',
 };
 
-/** `for its turn, behind 12 of key "acme"` */
+/** Describes what a parked task waits for: `for its turn, behind 12 of key "acme"`. */
 export function parkedText(parked: Parked): string {
   const words = parkedWords[parked.reason](parked);
   return parked.ahead === undefined && parked.line === 'Key' ? `${words}, with ${keyText(parked)}` : words;
@@ -72,7 +74,10 @@ export function aheadText({ ahead = [], position, scheduled, parked }: QueuedTas
   return scheduled === true || position === 1 ? undefined : namesText(ahead, position - 1);
 }
 
-/** `waits at place 5,800 of TaskQueue default, behind 5,000 nap, 799 echo; it begins in about 24m` */
+/**
+ * Describes where a task waits: `waits at place 5,800 of TaskQueue default, behind 5,000 nap, 799 echo; it begins in
+ * about 24m`.
+ */
 export function placeText(task: QueuedTaskFields): string {
   const { queue, position, parked } = task;
   if (task.stray !== undefined) return `waits at place ${numberText(position)} of queue ${queue}`;

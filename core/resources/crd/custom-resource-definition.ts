@@ -1,3 +1,5 @@
+// Builds the CustomResourceDefinition of each of Arpeggio's kinds from its zod schemas. `scripts/generate.ts` writes
+// the result to `crds/`.
 import { apiGroup, apiVersionName, resourceNames, type ResourceKind } from '../api-group.ts';
 import { cronWorkflowNameRule, cronWorkflowSpecSchema } from '../schedules/cron-workflow.ts';
 import { cronWorkflowStatusSchema } from '../schedules/cron-workflow-status.ts';
@@ -73,9 +75,10 @@ const parts: Readonly<Record<ResourceKind, Part>> = {
     spec: buildWorkflowSpecSchema,
     status: () => ({
       ...toOpenApiSchema(workflowStatusSchema),
-      // kstatus takes an object without a status for ready. With this one it waits for the operator.
+      // kstatus treats an object without a status as ready. This default makes it wait for the operator.
       default: { observedGeneration: 0 },
-      // Only the operator writes it. To track an owner for each field would cost the API server a tenth of each write.
+      // Only the operator writes the status. Tracking a manager for each field would cost the API server a tenth of
+      // each write.
       'x-kubernetes-map-type': 'atomic',
     }),
     selectableFields: ['.status.state'],

@@ -1,6 +1,8 @@
+// Shrinks a generated CRD by shortening the field descriptions that it repeats, because `kubectl apply` accepts a CRD
+// only up to 256 KiB.
 import { mapProperties, type OpenApiSchema } from './open-api-schema.ts';
 
-/** What has been described so far. */
+/** The descriptions that have been emitted in full so far. */
 interface Described {
   /** The `kubectl explain` path of the first field with a given name and description. */
   readonly fields: Map<string, string>;
@@ -9,20 +11,20 @@ interface Described {
 }
 
 /**
- * Shortens repeated descriptions, because `kubectl apply` accepts a CRD only up to 256 KiB. The first field with a given
- * name and description keeps it. A repeated field keeps the first sentence and points to the first field. The fields
- * inside it lose their descriptions. So do the fields of an object that only repeats another one. Nothing else changes.
+ * Shortens repeated descriptions. The first field with a given name and description keeps it. A repeated field keeps
+ * the first sentence and points to the first field. The fields inside it lose their descriptions, as do the fields of
+ * an object that only repeats another one. Nothing else changes.
  */
 export function describedOnce(schema: OpenApiSchema, path: string): OpenApiSchema {
   return shortened(schema, path, { fields: new Map(), objects: new Map() });
 }
 
 function shortened(schema: OpenApiSchema, path: string, described: Described): OpenApiSchema {
-  // `kubectl explain` has no word for the items of a list: their fields have the path of the list.
+  // `kubectl explain` has no path segment for the items of a list: their fields have the path of the list.
   if (schema.items !== undefined) return { ...schema, items: shortened(schema.items, path, described) };
   const { fields: firstPaths, objects } = described;
   objects.set(path, new Set(keysIn(schema)));
-  // All fields of this level are noted before any field inside them, so that pointers lead to the upper level.
+  // Register all fields of this level before any nested field, so that pointers lead to the upper level.
   for (const [name, field] of Object.entries(schema.properties ?? {})) {
     if (!firstPaths.has(keyOf(name, field))) firstPaths.set(keyOf(name, field), `${path}.${name}`);
   }

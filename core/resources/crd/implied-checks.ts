@@ -1,8 +1,8 @@
 import { mapProperties, type OpenApiSchema } from './open-api-schema.ts';
 
 /**
- * Removes checks that other checks of the same field imply, because an element's fields stand in a CRD some fifty
- * times. The API server accepts and refuses the same values as before.
+ * Shrinks a generated CRD by removing the constraints of a field that its other constraints imply. The fields of an
+ * element appear about fifty times in a CRD. The API server accepts and rejects the same values as before.
  */
 export function withoutImpliedChecks(schema: OpenApiSchema): OpenApiSchema {
   const { items, minLength, format, anyOf, ...rest } = schema;
@@ -19,7 +19,9 @@ function isBounded(schema: OpenApiSchema): boolean {
   return schema.type === 'integer' && 'minimum' in schema && 'maximum' in schema;
 }
 
-/** Whether the pattern refuses every text below `minLength`. Only lengths of one and two characters are tried. */
+/**
+ * Whether the pattern already rejects every string shorter than `minLength`. Only a `minLength` of 1 or 2 is tested.
+ */
 function isShortTextRefused({ pattern, minLength }: OpenApiSchema): boolean {
   if (typeof pattern !== 'string' || (minLength !== 1 && minLength !== 2)) return false;
   const characters = minLength === 1 ? [] : Array.from({ length: 256 }, (_, code) => String.fromCodePoint(code));

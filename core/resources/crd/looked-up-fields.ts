@@ -1,9 +1,11 @@
+// Gives a short description back to a few nested CRD fields that lost theirs when repeated descriptions were removed,
+// because users are likely to look them up with `kubectl explain`.
 import { firstSentence } from './described-once.ts';
 import { mapProperties, type OpenApiSchema } from './open-api-schema.ts';
 
 /**
- * Fields within a repeated field have no description. These are mostly written in such a place, so they are looked up
- * there. Each is listed with the field that has its whole description. The CRD has room for only a few more.
+ * Maps the path at which each field is usually written to the path that has its full description. The size limit of the
+ * CRD allows only a few more.
  */
 const lookedUp: Readonly<Record<string, string>> = {
   'chain.map.batch': 'map.batch',
@@ -16,7 +18,7 @@ const lookedUp: Readonly<Record<string, string>> = {
   'map.each.map': 'map',
 };
 
-/** Gives these fields of a shortened spec the first sentence of their description, and a pointer. */
+/** Gives these fields of a shortened spec the first sentence of their description, and a pointer to the rest. */
 export function withLookedUpFields(spec: OpenApiSchema, path: string): OpenApiSchema {
   return Object.entries(lookedUp).reduce((schema, [place, first]) => {
     const field = first.split('.').reduce((each, name) => (each.items ?? each).properties?.[name] ?? {}, spec);

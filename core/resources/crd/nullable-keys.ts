@@ -1,9 +1,11 @@
 import type { OpenApiSchema } from './open-api-schema.ts';
 
 /**
- * Makes every optional key accept null, so that a template can leave a key empty. On create, the API server itself
- * treats null as absent, but not in a server-side apply. Keys with a default stay as they are, because there the API
- * server always does so. Keys of which one must be present stay as they are, because null would count as present.
+ * Marks every optional key of a CRD schema as nullable, so that a template can leave a key empty. The API server treats
+ * null as absent on create, but not in a server-side apply.
+ *
+ * Keys with a default are unchanged, because for them it always does. Keys of a `oneOf` are unchanged, because null
+ * would count as present.
  */
 export function withNullableKeys(schema: OpenApiSchema, closed: readonly string[] = []): OpenApiSchema {
   const { properties, items, required = [], oneOf = [] } = schema;

@@ -1,3 +1,4 @@
+// Converts zod schemas to the subset of OpenAPI v3 that Kubernetes accepts in a CRD.
 import { z } from 'zod';
 
 /** The part of OpenAPI v3 that a CRD may contain, as plain JSON. Only the keys that our code reads are named here. */
@@ -22,16 +23,16 @@ export interface OpenApiSchema {
   [key: string]: unknown;
 }
 
-/** A CEL rule of a CRD. When it is false for an object, the API server refuses the object with this message. */
+/** A CEL rule of a CRD. When it is false for an object, the API server rejects the object with this message. */
 export interface ValidationRule {
   readonly rule: string;
   readonly message: string;
 }
 
 /**
- * Converts a zod schema to the dialect of CRDs. Recursion becomes `$ref: '#'`, which the caller must unroll; everything
- * else is inlined. Removes what API servers refuse or do not need: `const`, `additionalProperties: false` (the API
- * server itself prunes or refuses unknown fields) and the limits of JavaScript's integers.
+ * Converts a zod schema to a CRD schema. Recursion becomes `$ref: '#'`, which the caller must unroll; everything else
+ * is inlined. Removes what API servers reject or do not need: `const`, `additionalProperties: false` (the API server
+ * itself prunes or rejects unknown fields) and the limits of JavaScript's integers.
  */
 export function toOpenApiSchema(schema: z.ZodType): OpenApiSchema {
   return z.toJSONSchema(schema, {
@@ -54,7 +55,7 @@ function adapt(schema: OpenApiSchema): void {
   }
   const { additionalProperties: rest } = schema;
   if (typeof rest === 'object' && rest['x-kubernetes-preserve-unknown-fields'] === true) {
-    // Accepts the same values, and lets CEL rules ask whether the field is present.
+    // This form accepts the same values, and lets CEL rules test whether the field is present.
     delete schema.additionalProperties;
     schema['x-kubernetes-preserve-unknown-fields'] = true;
   }
@@ -68,7 +69,7 @@ function adaptInteger(schema: OpenApiSchema): void {
   schema.format ??= 'int64';
 }
 
-/** The schema with each of its properties changed. */
+/** Returns the schema with `change` applied to each of its properties. */
 export function mapProperties(
   schema: OpenApiSchema,
   change: (field: OpenApiSchema, key: string) => OpenApiSchema,

@@ -1,3 +1,4 @@
+// The columns that `kubectl get` shows for each of Arpeggio's kinds: the `additionalPrinterColumns` of the CRDs.
 import { costCells } from '../../cost/cost-columns.ts';
 import type { ResourceKind } from '../api-group.ts';
 

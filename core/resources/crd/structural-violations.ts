@@ -1,3 +1,4 @@
+// Lints a generated CRD schema, so that mistakes are found before an API server rejects the CRD.
 import type { OpenApiSchema } from './open-api-schema.ts';
 
 const forbiddenKeys = [
@@ -35,7 +36,7 @@ export function findStructuralViolations(schema: OpenApiSchema, path: string): s
   ];
 }
 
-/** The rules, each with its message. */
+/** Maps the message of each violation to the predicate that detects it. */
 const rules: Readonly<Record<string, (schema: OpenApiSchema) => boolean>> = {
   'has no single type': (schema) => typeof schema.type !== 'string' && !isOpen(schema),
   'has both properties and additionalProperties': (schema) =>

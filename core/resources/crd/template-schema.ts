@@ -1,3 +1,5 @@
+// Derives the CRD schema of a WorkflowTemplate's spec from that of a Workflow. It adds `parameters`, and removes the
+// type of each field that may contain a `{$parameter: name}` placeholder.
 import { parameterFields } from '../templates/parameter-fields.ts';
 import { oneRunKeys, parametersSchema } from '../templates/workflow-template.ts';
 import { elementRules } from '../element-rules.ts';
@@ -8,7 +10,6 @@ import { buildWorkflowSpecSchema } from './workflow-schema.ts';
 const description =
   'The spec of a Workflow, and its parameters. {$parameter: name} stands for a value, in args, kwargs and over, and in each field that shows no type. The API server checks two levels of nested elements. The operator checks the rest and reports mistakes in the condition Ready.';
 
-/** Builds the schema of a WorkflowTemplate's spec from that of a Workflow's. */
 export function buildTemplateSpecSchema(): OpenApiSchema {
   const spec = opened({ ...buildWorkflowSpecSchema(), 'x-kubernetes-validations': elementRules });
   const fields = Object.entries(spec.properties ?? {}).filter(([key]) => !oneRunKeys.includes(key));
@@ -16,7 +17,10 @@ export function buildTemplateSpecSchema(): OpenApiSchema {
   return { ...spec, description, properties: { parameters, ...Object.fromEntries(fields) } };
 }
 
-/** Lets the fields that may be parameters hold anything. CEL cannot see such a field, so its rules go. */
+/**
+ * Lets the fields that may be parameters hold any value. CEL cannot read such a field, so the rules that use it are
+ * removed.
+ */
 function opened(schema: OpenApiSchema): OpenApiSchema {
   const { 'x-kubernetes-validations': rules = [], items, ...rest } = schema;
   const kept = rules.filter(({ rule }) => ![...parameterFields.keys()].some((key) => rule.includes(`self.${key})`)));

@@ -1,10 +1,9 @@
+// Replaces regex patterns in a CRD schema with equivalent CEL rules, so that the API server rejects a bad value with a
+// readable message instead of a regular expression.
 import { shapesInWords } from '../leaf.ts';
 import type { OpenApiSchema, ValidationRule } from './open-api-schema.ts';
 
-/**
- * Replaces a known pattern by a CEL rule with a message in words, so that the API server does not show a regular
- * expression.
- */
+/** Replaces the pattern of one string field with a CEL rule, if a message is defined for that pattern. */
 export function wordedText(schema: OpenApiSchema): OpenApiSchema {
   const { pattern, ...rest } = schema;
   const message = typeof pattern === 'string' && schema.type === 'string' ? shapesInWords.get(pattern) : undefined;
@@ -16,8 +15,8 @@ export function wordedText(schema: OpenApiSchema): OpenApiSchema {
 }
 
 /**
- * Applies `wordedText` to all text in a schema. Only for schemas with short lists: the API server estimates the cost of
- * a rule from the maximum length of the lists around it.
+ * Applies `withPatternMessage` to all strings in a schema. Use it only for schemas with short lists: the API server
+ * estimates the cost of a rule from the maximum length of the enclosing lists.
  */
 export function wordedSchema(schema: OpenApiSchema): OpenApiSchema {
   const { properties, items } = schema;

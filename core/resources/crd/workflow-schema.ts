@@ -1,3 +1,5 @@
+// Builds the CRD schema of a Workflow's spec. CRDs cannot be recursive, so nested elements are unrolled to a fixed
+// depth, within the API server's limits on CRD size and CEL cost. The operator validates the deeper levels.
 import { elementKinds, elementSchema, stepFields } from '../element.ts';
 import { exactlyOneRule, mapRules, rootRules } from '../element-rules.ts';
 import { runRules } from '../run-rules.ts';
@@ -13,10 +15,7 @@ const kinds = `${elementKinds.slice(0, -1).join(', ')} and ${elementKinds.at(-1)
 const specDescription = `The work to run: exactly one of ${kinds}, or a template, and the fields for the whole run. Only suspend, cancel, retryFailed, retryItems, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.`;
 const elementDescription = `An element: exactly one of ${kinds}. Elements can be nested.`;
 
-/**
- * Builds the schema of a Workflow's spec: the fields of the run and of an element. Elements are unrolled, because CRDs
- * do not support recursion.
- */
+/** Builds the schema of a Workflow's spec: the fields of the run, and those of its root element. */
 export function buildWorkflowSpecSchema(): OpenApiSchema {
   const element = withoutImpliedChecks(toOpenApiSchema(elementSchema));
   const run = wordedSchema(withoutImpliedChecks(toOpenApiSchema(runSchema)));
@@ -31,11 +30,11 @@ export function buildWorkflowSpecSchema(): OpenApiSchema {
 }
 
 interface Place {
-  /** Levels of elements that are still to be unrolled below this place. */
+  /** Levels of elements that remain to be unrolled below this point. */
   readonly levels: number;
-  /** Whether the lists around this place are short enough for CEL rules. */
+  /** Whether the enclosing lists are short enough for CEL rules. */
   readonly rules: boolean;
-  /** Whether the fields at this place can have CEL rules with messages in words. */
+  /** Whether the patterns of the fields here can be replaced with CEL rules that have readable messages. */
   readonly words: boolean;
 }
 
@@ -78,7 +77,10 @@ function placeIn(key: string, place: Place): Place {
   return isHandlers(key) && !place.rules ? { ...place, words: false } : place;
 }
 
-/** Adds the rules for fields that exclude each other. Leaves a map in its `each` to the operator, to keep the CRD small. */
+/**
+ * Adds the rules for fields that exclude each other. A map nested in `each` is left to the operator to validate, to
+ * keep the CRD small.
+ */
 function finishMap(map: OpenApiSchema, { rules }: Place): OpenApiSchema {
   if (map.properties === undefined) return map;
   const openMap = (field: OpenApiSchema, key: string) => (key === 'map' ? open(field.description ?? '') : field);
@@ -87,8 +89,8 @@ function finishMap(map: OpenApiSchema, { rules }: Place): OpenApiSchema {
 }
 
 /**
- * A handler has exactly one kind. The last level has no schema for its handlers. Those of a member stand on the last
- * level themselves, so the inside of their `retry` is left to the operator too.
+ * Requires that a handler has exactly one kind. The last level has no schema for its handlers. The handlers of a member
+ * are themselves on the last level, so the contents of their `retry` are left to the operator too.
  */
 function finishHandlers(list: OpenApiSchema, { levels }: Place): OpenApiSchema {
   if (list.items?.properties === undefined) return list;
@@ -113,7 +115,9 @@ function oneOf(kinds: readonly string[]): OpenApiSchema {
   return { oneOf: kinds.map((kind) => ({ required: [kind] })) };
 }
 
-/** Leaves the inside of `retry`, `map` and handlers on the last level to the operator, to keep the CRD small. */
+/**
+ * Leaves the contents of `retry`, `cache`, `map` and handlers on the last level to the operator, to keep the CRD small.
+ */
 function openInside(element: OpenApiSchema): OpenApiSchema {
   return mapProperties(element, (field, key) => {
     if (key === 'retry' || key === 'cache' || key === 'map') return open(field.description ?? '');

@@ -1,9 +1,11 @@
+// The schemas of Backlog and KeyBacklog, the data API's live counts of the waiting, scheduled and dead messages of one
+// TaskQueue.
 import { z } from 'zod';
 import { keyedFields } from './parked.ts';
 import { nameCounts } from './queued-task.ts';
 import { straySchema } from './stray.ts';
 
-/** The fields of a backlog beside those that every object has. */
+/** The fields of a Backlog, without `apiVersion`, `kind` and `metadata`. */
 export const backlogSchema = z
   .strictObject({
     queueName: z.string().describe('The name of the queue in the broker, as Celery clients know it.'),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** The fields of a cache entry beside those that every object has. */
+/** The schema of a CacheEntry in the data API: the cached result of one task call. Omits the standard object fields. */
 export const cacheEntrySchema = z
   .strictObject({
     task: z.string().describe('The name of the task.'),

@@ -1,9 +1,11 @@
+// The schema of a CanvasRun in the data API: the run of a canvas that a Celery client sent, which lives in Redis and
+// has no Workflow object.
 import { z } from 'zod';
 
 const anyFields = (description: string) =>
   z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true }).describe(description);
 
-/** The fields of a run without a Workflow beside those that every object has. */
+/** The fields of a CanvasRun, without `apiVersion`, `kind` and `metadata`. */
 export const canvasRunSchema = z
   .strictObject({
     taskId: z.string().describe('The id under which the Celery client sent the canvas.'),

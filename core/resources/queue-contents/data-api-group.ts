@@ -1,7 +1,10 @@
-/** The API group of what lies in the queues. It is not stored in Kubernetes: the data API reads it from Redis. */
+/**
+ * The API group of the data API, an aggregated API server that shows the contents of queues to kubectl. Its objects are
+ * not stored in Kubernetes: it reads them from Redis.
+ */
 export const dataApiGroup = 'data.arpeggio.dev';
 export const dataApiVersion = 'v1alpha1';
 export const dataApiGroupVersion = `${dataApiGroup}/${dataApiVersion}` as const;
 
-/** The APIService that tells the API server to pass requests for the group on. */
+/** The name of the APIService that makes the API server forward requests for this group. */
 export const dataApiRegistration = `${dataApiVersion}.${dataApiGroup}` as const;

@@ -1,9 +1,11 @@
+// The schema of a DeadLetter in the data API: a message that no worker could handle, or that of a failed task, retained
+// so that it can be sent again.
 import { z } from 'zod';
 
 const text = (description: string): z.ZodString => z.string().describe(description);
 const time = (description: string) => z.iso.datetime().describe(description);
 
-/** What a message in a queue says of its task. */
+/** The fields that describe the task of a message, whether it is dead or still queued. */
 export const messageFields = {
   queue: text('The TaskQueue that holds the message.'),
   task: text('The name of the task. Empty if the message has none.'),
@@ -18,7 +20,7 @@ export const messageFields = {
   ).exactOptional(),
 };
 
-/** The fields of a dead letter beside those that every object has. */
+/** The fields of a DeadLetter, without `apiVersion`, `kind` and `metadata`. */
 export const deadLetterSchema = z
   .strictObject({
     ...messageFields,

@@ -1,3 +1,5 @@
+// The data API's schemas for keyed queues (TaskQueues with `perKey` or `unique`). Their messages are parked in one
+// queue per key. These fields say why a parked task is waiting, and which keys are the busiest.
 import { z } from 'zod';
 
 const count = () => z.int().min(0);
@@ -66,7 +68,7 @@ const cycleSchema = z
 
 export type KeyCycle = z.output<typeof cycleSchema>;
 
-/** What a backlog says of a queue with `perKey` or `unique`. */
+/** The fields that a Backlog has for a keyed queue. */
 export const keyedFields = {
   parked: count()
     .describe('How many of the waiting tasks are sorted by key. Absent if the queue has neither perKey nor unique.')

@@ -1,3 +1,4 @@
+// The schema of a PastWorkflow in the data API: the history record of an ended run, which outlives its Workflow.
 import { z } from 'zod';
 import { costSchema } from '../cost.ts';
 import { count, timestamp } from '../leaf.ts';
@@ -26,7 +27,7 @@ const pastFailureSchema = z.strictObject({
   worker: text('The pod that ran it.').exactOptional(),
 });
 
-/** The fields of an ended run beside those that every object has. */
+/** The fields of a PastWorkflow, without `apiVersion`, `kind` and `metadata`. */
 export const pastWorkflowSchema = z
   .strictObject({
     workflow: text('The name that the Workflow had.'),

@@ -1,3 +1,5 @@
+// The schema of a PoolCost in the data API: the slot and GPU seconds of a WorkerPool's pods, broken down by what used
+// them.
 import { z } from 'zod';
 
 const seconds = (description: string) => z.number().min(0).describe(description);
@@ -11,7 +13,7 @@ const partsSchema = z.strictObject({
   total: seconds('The sum of the five parts.'),
 });
 
-/** The fields of the cost of a pool beside those that every object has. */
+/** The fields of a PoolCost, without `apiVersion`, `kind` and `metadata`. */
 export const poolCostSchema = z
   .strictObject({
     pool: z.string().describe('The WorkerPool, which may have been deleted. Empty for workers whose pod is unknown.'),

@@ -1,3 +1,4 @@
+// The schema of a QueuedTask in the data API: a message that waits in its queue, or in the schedule for its eta.
 import { z } from 'zod';
 import { messageFields } from './dead-letter.ts';
 import { parkedSchema } from './parked.ts';
@@ -16,7 +17,7 @@ export const nameCounts = (description: string) =>
     .describe(description)
     .exactOptional();
 
-/** The fields of a waiting task beside those that every object has. */
+/** The fields of a QueuedTask, without `apiVersion`, `kind` and `metadata`. */
 export const queuedTaskSchema = z
   .strictObject({
     ...messageFields,

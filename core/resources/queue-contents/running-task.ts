@@ -1,6 +1,9 @@
 import { z } from 'zod';
 
-/** The fields of a running task beside those that every object has. */
+/**
+ * The schema of a RunningTask in the data API: a task that a worker is running now, with its arguments. Omits the
+ * standard object fields.
+ */
 export const runningTaskSchema = z
   .strictObject({
     task: z.string().describe('The name of the task.'),

@@ -1,3 +1,5 @@
+// The schema of the `stray` field, with which the data API marks a stray queue: one that exists in the broker but has
+// no TaskQueue.
 import { z } from 'zod';
 
 export const straySchema = z

@@ -1,3 +1,4 @@
+// The schema of a TaskAttempt in the data API: one execution of a task on a worker, with its state, timing and error.
 import { z } from 'zod';
 
 export const attemptStates = [
@@ -18,14 +19,14 @@ export const attemptStates = [
 
 export type TaskAttemptState = (typeof attemptStates)[number];
 
-/** The fields that name the pods of one template of a pool. */
+/** The fields that identify a release: the pods of one pod template of a pool. */
 export const releaseFields = {
   pool: z.string().describe('The WorkerPool. Absent if it is unknown.').exactOptional(),
   revision: z.string().describe("The pod's label pod-template-hash. Absent if it is unknown.").exactOptional(),
   image: z.string().describe("The image of the pod's worker. Absent if it is unknown.").exactOptional(),
 };
 
-/** The fields of an attempt beside those that every object has. */
+/** The fields of a TaskAttempt, without `apiVersion`, `kind` and `metadata`. */
 export const taskAttemptSchema = z
   .strictObject({
     task: z.string().describe('The name of the task.'),

@@ -1,3 +1,5 @@
+// The schema of a TaskFailure in the data API: a group of failed attempts that have the same task name and the same
+// kind of error.
 import { z } from 'zod';
 
 const example = z.strictObject({
@@ -11,7 +13,7 @@ const example = z.strictObject({
   error: z.string().describe('Its own error.'),
 });
 
-/** The fields of a group of failures beside those that every object has. */
+/** The fields of a TaskFailure, without `apiVersion`, `kind` and `metadata`. */
 export const taskFailureSchema = z
   .strictObject({
     task: z.string().describe('The name of the task.'),

@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import { logStates } from '../../logs/kept-log.ts';
 
-/** The fields of a kept log beside those that every object has. */
+/**
+ * The schema of a TaskLog in the data API: the tail of one attempt's log, retained after its pod is gone. Omits the
+ * standard object fields.
+ */
 export const taskLogSchema = z
   .strictObject({
     task: z.string().describe('The name of the task.'),

@@ -1,6 +1,9 @@
 import { z } from 'zod';
 
-/** The fields of a task's result beside those that every object has. */
+/**
+ * The schema of a TaskResult in the data API: a task's entry in Celery's result backend. Omits the standard object
+ * fields.
+ */
 export const taskResultSchema = z
   .strictObject({
     state: z.string().describe("Celery's state of the task, such as SUCCESS, FAILURE or STARTED. Empty if unreadable."),

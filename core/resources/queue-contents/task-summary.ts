@@ -1,3 +1,5 @@
+// The schema of a TaskSummary in the data API: statistics for one task name (rate, failures, waiting and running time),
+// overall, for each release, and as a time series.
 import { z } from 'zod';
 import { releaseFields } from './task-attempt.ts';
 
@@ -30,7 +32,7 @@ const release = z.strictObject({
 
 const point = z.strictObject({ time: z.iso.datetime().describe('When the step begins.'), ...figures });
 
-/** The fields of the figures of a task name beside those that every object has. */
+/** The fields of a TaskSummary, without `apiVersion`, `kind` and `metadata`. */
 export const taskSummarySchema = z
   .strictObject({
     task: z.string().describe('The name of the task. `(other)` stands for all names beyond the limit.'),

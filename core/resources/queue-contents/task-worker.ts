@@ -1,3 +1,4 @@
+// The schema of a TaskWorker in the data API: a worker pod, and the tasks that it is running now.
 import { z } from 'zod';
 import { releaseFields } from './task-attempt.ts';
 
@@ -10,7 +11,7 @@ const running = z.strictObject({
   runSeconds: z.number().describe('How long it has run so far.'),
 });
 
-/** The fields of a worker beside those that every object has. */
+/** The fields of a TaskWorker, without `apiVersion`, `kind` and `metadata`. */
 export const taskWorkerSchema = z
   .strictObject({
     ...releaseFields,

@@ -1,3 +1,5 @@
+// The schemas of QueueTrend and PoolTrend in the data API: time series of a TaskQueue's or a WorkerPool's metrics, with
+// one point for each minute of the last day.
 import { z } from 'zod';
 
 const at = z.string().describe('The beginning of the minute.');
@@ -22,12 +24,12 @@ const poolPointSchema = z.strictObject({
   slots: number('How many slots the pods had, on average.'),
 });
 
-/** The fields of a queue's trend beside those that every object has. */
+/** The fields of a QueueTrend, without `apiVersion`, `kind` and `metadata`. */
 export const queueTrendSchema = z
   .strictObject({ points: z.array(queuePointSchema).describe(pointsText) })
   .describe('The numbers of the TaskQueue with the same name during the last day.');
 
-/** The fields of a pool's trend beside those that every object has. */
+/** The fields of a PoolTrend, without `apiVersion`, `kind` and `metadata`. */
 export const poolTrendSchema = z
   .strictObject({ points: z.array(poolPointSchema).describe(pointsText) })
   .describe('The numbers of the WorkerPool with the same name during the last day.');

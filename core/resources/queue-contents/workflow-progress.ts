@@ -1,9 +1,13 @@
+// The schema of a WorkflowProgress in the data API: the live progress of a run. It is fresher than the Workflow's
+// status, which is written only every few minutes for a long run.
 import { z } from 'zod';
 import { count } from '../leaf.ts';
 
 const text = (description: string) => z.string().describe(description);
 
-/** The fields of a run's progress beside those that every object has. They mean the same as in a Workflow's status. */
+/**
+ * The fields of a WorkflowProgress, without the standard object fields. They mean the same as in a Workflow's status.
+ */
 export const workflowProgressSchema = z
   .strictObject({
     done: count().describe('Tasks that have ended.'),

@@ -1,3 +1,4 @@
+// The schema of a WorkflowTask in the data API: the state of one task of a Workflow. A map has one for each member.
 import { z } from 'zod';
 import { count, timestamp } from '../leaf.ts';
 import { itemPath } from '../workflow-status-rows.ts';
@@ -13,7 +14,7 @@ const shownItemSchema = z
 
 export type ShownItem = z.output<typeof shownItemSchema>;
 
-/** The fields of a Workflow's task beside those that every object has. The words are those of a Workflow's status. */
+/** The fields of a WorkflowTask, without the standard object fields. They mean the same as in a Workflow's status. */
 export const workflowTaskSchema = z
   .strictObject({
     workflow: text('The name of the Workflow.'),
@@ -25,7 +26,7 @@ export const workflowTaskSchema = z
       .describe('For a task inside a map: the member of the map. A member is an item, a chunk or a batch.')
       .exactOptional(),
     itemPath: itemPath(),
-    // Not `items`: kubectl takes an object with that field for a list.
+    // Not named `items`, because kubectl treats an object with that field as a list.
     failedItems: z
       .array(shownItemSchema)
       .describe('For a failed task inside a map: its item, or all items of its chunk or batch.')

@@ -1,3 +1,5 @@
+// The schema of a CronWorkflow's status: its active and latest runs, skipped times and backfill. The status is also the
+// scheduler's durable state: its `cursor` says which times have been handled.
 import { z } from 'zod';
 import { conditionsSchema, observedGeneration } from '../condition.ts';
 import { count, timestamp } from '../leaf.ts';

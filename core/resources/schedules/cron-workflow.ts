@@ -1,3 +1,4 @@
+// The schema and types of a CronWorkflow, which starts a Workflow on a cron schedule or at an interval.
 import { z } from 'zod';
 import type { apiVersion } from '../api-group.ts';
 import { instant, positiveSpan, span } from '../leaf.ts';
@@ -103,7 +104,9 @@ export const cronWorkflowNameRule = {
 
 export type CronWorkflowSpec = z.output<typeof cronWorkflowSpecSchema>;
 
-/** A CronWorkflow as the API server returns it. Its cron lines, time zone and `workflow` are not checked yet. */
+/**
+ * A CronWorkflow as the API server returns it. Its cron expressions, time zone and `workflow` are not validated yet.
+ */
 export interface CronWorkflow {
   readonly apiVersion: typeof apiVersion;
   readonly kind: 'CronWorkflow';

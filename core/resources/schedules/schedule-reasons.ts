@@ -1,3 +1,5 @@
+// The reasons that appear in a CronWorkflow's status, each with its documentation.
+
 /** Reasons of a CronWorkflow's condition Ready, shown as STATE. */
 export const cronWorkflowReasons = {
   Scheduled: 'The next run begins at its time.',
@@ -14,7 +16,7 @@ export const cronWorkflowReasons = {
   TooManyRunning: 'A run is due, and waits because 100 earlier ones have not ended.',
 } as const;
 
-/** Why a time of a CronWorkflow got no run. */
+/** Reasons why a scheduled time of a CronWorkflow was skipped. */
 export const skipReasons = {
   Missed: 'The operator did not start it in time, usually because it was down, and spec.missed did not make up for it.',
   TooLate: 'It could not begin within spec.startingDeadline.',

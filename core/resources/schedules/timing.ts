@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import { positiveSpan, span } from '../leaf.ts';
 
-/** The fields that decide at which times a schedule runs. */
+/**
+ * The schemas of the CronWorkflow fields that determine when it runs: cron expressions or an interval, and the time
+ * zone.
+ */
 export const timingFields = {
   cron: z
     .array(z.string().min(1).max(400))

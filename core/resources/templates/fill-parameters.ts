@@ -1,16 +1,17 @@
+// Substitutes values for the `{$parameter: name}` placeholders in the spec of a WorkflowTemplate.
 import { isRawNumber } from '#core/base/json-text.ts';
 import { payloadKeys } from '../empty-keys.ts';
 
-/** `{$parameter: name}` in a template stands for the value of the parameter of that name. */
+/** The key that marks a placeholder. */
 export const parameterKey = '$parameter';
 
-/** A place in a spec where `{$parameter: …}` stands. */
+/** One occurrence of `{$parameter: …}` in a spec. */
 export interface ParameterUse {
-  /** Undefined if the object holds anything but the name. */
+  /** The parameter's name. Undefined if the object contains anything else. */
   readonly name: string | undefined;
-  /** The path of the field. It does not lead into arguments, whose keys are the user's data. */
+  /** The path of the field. It does not descend into arguments, whose keys are the user's data. */
   readonly path: string;
-  /** The field whose whole value it is. Undefined inside `args`, `kwargs` and `over`. */
+  /** The field whose entire value is the placeholder. Undefined inside `args`, `kwargs` and `over`. */
   readonly field: string | undefined;
 }
 
@@ -18,8 +19,8 @@ type ValueOf = (use: ParameterUse) => unknown;
 type Place = Omit<ParameterUse, 'name'>;
 
 /**
- * The spec with a value for each `{$parameter: …}`. Values go in as they are and are not searched again. Throws
- * RangeError for a spec that is nested deeper than the stack allows.
+ * Returns the spec with each placeholder replaced. Substituted values are not searched again. Throws RangeError for a
+ * spec that is nested deeper than the stack allows.
  */
 export function fillParameters(spec: unknown, valueOf: ValueOf): unknown {
   return fill(spec, { path: 'spec', field: 'spec' }, valueOf);

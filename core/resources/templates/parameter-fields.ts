@@ -1,23 +1,27 @@
+// Lists the fields of a WorkflowTemplate whose value may be a parameter, each with its type and a sample value for
+// validation.
 import type { ParameterType } from './parameters.ts';
 
 export interface ParameterField {
   readonly type: ParameterType;
-  /** A second type that the field takes. */
+  /** A second type that the field accepts. */
   readonly orType?: ParameterType;
-  /** A valid value. It stands in for a required parameter while the template alone is checked. */
+  /** A valid value, used as a placeholder for a required parameter when the template is validated by itself. */
   readonly sample: unknown;
 }
 
 const text = (sample: string): ParameterField => ({ type: 'string', sample });
 const integer: ParameterField = { type: 'integer', sample: 1 };
 const boolean: ParameterField = { type: 'boolean', sample: true };
-/** Samples of fields that are compared with each other never contradict a written value. */
+/**
+ * Extreme samples for fields that are compared with each other, so that they never conflict with a value in the
+ * template.
+ */
 const [shortest, longest] = [text('1ms'), text('8760h')];
 const queue = text('default');
 
 /**
- * The fields whose value may be a parameter. The others say which tasks run and in which order. Only the author of a
- * template decides that.
+ * The fields that are not listed determine which tasks run and in which order. Only the template's author decides that.
  */
 export const parameterFields: ReadonlyMap<string, ParameterField> = new Map(
   Object.entries({

@@ -1,3 +1,5 @@
+// The typed parameters of a WorkflowTemplate: checks a value against its parameter, and converts values to and from the
+// text that a user types.
 import { isRawNumber, parseJson, plainNumber, stringifyJson } from '#core/base/json-text.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { isSameJson } from '#core/base/same-json.ts';
@@ -33,7 +35,10 @@ function typeOfValue(value: unknown): ParameterType {
   return typeof value === 'string' ? 'string' : typeof value === 'boolean' ? 'boolean' : 'object';
 }
 
-/** Why a parameter cannot have this value. The sentence does not repeat the value, which may be a task's argument. */
+/**
+ * Returns why a value is invalid for a parameter, or undefined. The message omits the value, which may be a task's
+ * argument.
+ */
 export function problemOfValue(parameter: Pick<Parameter, 'type' | 'enum'>, value: unknown): string | undefined {
   const { type, enum: choices } = parameter;
   if (value === null) return `must be ${typeWords[type]}, but is null`;
@@ -51,7 +56,7 @@ function wrongType(wanted: ParameterType, found: ParameterType): string {
   return `must be ${typeWords[wanted]}, but is ${is}${needsQuotes ? '; put it in quotes' : ''}`;
 }
 
-/** `1.0` is the choice `1`: the API server spells both alike. */
+/** Treats `1.0` and `1` as the same choice, because the API server serializes both alike. */
 function isSameValue(one: unknown, other: unknown): boolean {
   const isFraction = (value: unknown): boolean => typeOfValue(value) === 'number';
   if (!isFraction(one) && !isFraction(other)) return isSameJson(one, other);
@@ -65,7 +70,7 @@ function choicesText(choices: readonly unknown[]): string {
   return shown.join(', ') + (choices.length > shownChoices ? ` and ${choices.length - shownChoices} more` : '');
 }
 
-/** Says that the template has no such parameter, and which it has. */
+/** Builds the message for an unknown parameter, with the nearest name or the list of known ones. */
 export function unknownParameter(name: string, parameters: readonly Pick<Parameter, 'name'>[]): string {
   const names = parameters.map((parameter) => parameter.name);
   const near = nearestWord(name, names);
@@ -74,8 +79,8 @@ export function unknownParameter(name: string, parameters: readonly Pick<Paramet
 }
 
 /**
- * The value of text that somebody typed on a command line or in a form. A string is the text itself, and any other
- * type is read as JSON. Text that is no JSON stays text, so that `problemOfValue` refuses it.
+ * Parses text that a user typed on a command line or in a form. A string parameter gets the text itself, and any other
+ * type is parsed as JSON. Invalid JSON stays text, so that `problemOfValue` rejects it.
  */
 export function valueOfText({ type }: Pick<Parameter, 'type'>, text: string): unknown {
   if (type === 'string') return text;

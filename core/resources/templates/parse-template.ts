@@ -1,3 +1,5 @@
+// Validates the spec of a WorkflowTemplate. It checks the parameters and their uses, then fills in sample values and
+// validates the result as a Workflow's spec.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
@@ -10,20 +12,20 @@ import { parameterFields } from './parameter-fields.ts';
 import { problemOfValue, typeWords, unknownParameter, type Parameter } from './parameters.ts';
 import { oneRunKeys, parameterSchema, parametersSchema } from './workflow-template.ts';
 
-/** A template that was checked. */
+/** A validated template. */
 export interface ParsedTemplate {
   readonly parameters: readonly Parameter[];
-  /** Its spec without `parameters`, with each `{$parameter: …}` still in it. */
+  /** The spec without `parameters`, with its `{$parameter: …}` placeholders still in it. */
   readonly body: Fields;
-  /** How often each parameter stands in the body. */
+  /** How often each parameter occurs in the body. */
   readonly uses: ReadonlyMap<string, number>;
-  /** A spec that it could make: with the defaults, and with made-up values where there are none. */
+  /** A sample Workflow spec, made with the defaults, and with placeholder values for parameters that have none. */
   readonly sample: WorkflowSpec;
 }
 
 type Parsed = Result<ParsedTemplate, readonly SpecProblem[]>;
 
-/** Checks the spec of a WorkflowTemplate: its parameters, each use of one, and everything that a Workflow must obey. */
+/** Returns the parsed template, or all the problems that were found. */
 export function parseTemplate(spec: unknown): Parsed {
   return unlessTooDeep(() => {
     const walk = startWalk();
@@ -31,7 +33,7 @@ export function parseTemplate(spec: unknown): Parsed {
     const body = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
     for (const key of oneRunKeys.filter((each) => each in body))
       refuse(walk, `spec.${key}`, 'concerns one run and cannot be in a template; give it to the Workflow');
-    // Nothing would replace it, and the task would get that object.
+    // Nothing would substitute `$schedule` in a template, so the task would receive the placeholder itself.
     if (stringifyJson(body).includes('"$schedule":'))
       refuse(walk, 'spec', 'holds {"$schedule": …}; use a parameter here, and give it that value in the CronWorkflow');
     const parameters = readParameters(listed ?? [], walk);
@@ -39,7 +41,7 @@ export function parseTemplate(spec: unknown): Parsed {
   });
 }
 
-/** Turns an overflow of the stack into a problem. Arguments and values may be nested without a limit. */
+/** Turns a stack overflow into a problem. Arguments and values may be nested without a limit. */
 export function unlessTooDeep<T>(read: () => Result<T, readonly SpecProblem[]>): Result<T, readonly SpecProblem[]> {
   try {
     return read();
@@ -106,7 +108,7 @@ function writtenValueOf(parameter: Parameter | undefined): unknown {
 }
 
 function sampleOf(parameter: Parameter, { field = '' }: ParameterUse): unknown {
-  // Only an item of a map with unpack must have a type, and that is a list.
+  // Only an item of a map with `unpack` must have a particular type, namely a list.
   return writtenValueOf(parameter) ?? parameterFields.get(field)?.sample ?? (parameter.type === 'array' ? [] : null);
 }
 
@@ -127,7 +129,10 @@ function problemOfUse(
   return `must be ${typeWords[wanted]}, but parameter ${name} has the type ${parameter.type}${noCode}`;
 }
 
-/** Counts before anything reads the filled spec: a long value in many places could take all memory. */
+/**
+ * Estimates the size of the filled spec before anything reads it, because a long value that is used many times could
+ * exhaust memory.
+ */
 export function problemOfSize(
   { body, uses }: Pick<ParsedTemplate, 'body' | 'uses'>,
   valueOf: (name: string) => unknown,

@@ -1,3 +1,5 @@
+// Resolves a Workflow that references a WorkflowTemplate: validates the template and the parameter values, and produces
+// the complete spec that runs.
 import { fail, type Result } from '#core/base/result.ts';
 import { checkLeaves, taskFieldNames } from '../check-fields.ts';
 import { elementKinds } from '../element.ts';
@@ -11,13 +13,13 @@ import { problemOfValue, typeWords, unknownParameter, type Parameter } from './p
 import { parseTemplate, problemOfSize, unlessTooDeep, type ParsedTemplate } from './parse-template.ts';
 import { checksumOf, type TemplateReference } from './template-reference.ts';
 
-/** What is read of a WorkflowTemplate. One from a file has no generation. */
+/** The parts of a WorkflowTemplate that are needed. A template that was read from a file has no generation. */
 export interface TemplateSource {
   readonly metadata: { readonly name: string; readonly generation?: number };
   readonly spec: unknown;
 }
 
-/** The spec of a Workflow that names a template. */
+/** The spec of a Workflow that references a template. */
 export type TemplateCall = Fields & { readonly template: TemplateReference };
 
 type Resolved = Result<WorkflowSpec, readonly SpecProblem[]>;
@@ -25,8 +27,8 @@ type Resolved = Result<WorkflowSpec, readonly SpecProblem[]>;
 export const valuesPath = 'spec.template.parameters';
 
 /**
- * The spec that runs: the fields of the template with the values in them, and the Workflow's own fields, which win.
- * Template and values are checked. The result no longer depends on the template.
+ * Returns the template's fields with the values substituted, merged with the Workflow's own fields, which take
+ * precedence. The result no longer depends on the template.
  */
 export function resolveTemplate({ metadata, spec }: TemplateSource, call: TemplateCall): Resolved {
   const own = withoutEmptyKeys(call);
@@ -46,7 +48,7 @@ export function resolveTemplate({ metadata, spec }: TemplateSource, call: Templa
   });
 }
 
-/** What is wrong with a spec that names a template, whatever that template says. */
+/** Returns the problems of a referencing spec that do not depend on the template. */
 export function problemsOfCall(call: TemplateCall): readonly SpecProblem[] {
   const walk = startWalk();
   checkKeys(call, 'spec', {
@@ -97,7 +99,8 @@ function filledSpec(
   const resolved = { generation, fields: taken.map(([key]) => key).sort(), checksum: checksumOf(own.template) };
   const parsed = parseWorkflowSpec({ ...own, ...filled, template: { ...own.template, resolved } });
   if (parsed.ok) return parsed;
-  // A value of the right type may still not fit its field. The user can change only the value.
+  // A value of the right type may still be invalid for its field. Report it at the value, which is all that the user
+  // can change.
   return fail(
     parsed.error.map(({ path, message }) => {
       const name = namesByPath.get(path);

@@ -1,3 +1,6 @@
+// Builds the CEL expression for the admission policy that lets the operator copy a template into a Workflow's spec,
+// which is otherwise immutable.
+
 const template = (object: string): string => `${object}.spec.template`;
 const valuesOf = (object: string): string =>
   `(has(${template(object)}.parameters) ? ${template(object)}.parameters : null)`;
@@ -5,8 +8,8 @@ const isResolved = (object: string): string =>
   `(has(${template(object)}.resolved) && ${template(object)}.resolved != null)`;
 
 /**
- * True for the one change by which the operator copies a template into a Workflow's spec. It only adds fields. The
- * operator is whoever may write the status.
+ * The expression is true only for that one update, which may only add fields. The operator is recognized by its
+ * permission to patch the status.
  */
 export function buildResolvingExpression(): string {
   const [next, old] = ['object', 'oldObject'];

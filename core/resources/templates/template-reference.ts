@@ -1,3 +1,5 @@
+// The schema of `spec.template`, with which a Workflow references a WorkflowTemplate. The operator copies the template
+// into the spec before the run begins, and records that in `template.resolved`.
 import { z } from 'zod';
 import { canonicalJson } from '#core/base/json-text.ts';
 import { objectName } from '../leaf.ts';
@@ -33,15 +35,16 @@ export const usedTemplateSchema = templateReferenceSchema.extend({
 
 export type UsedTemplate = z.output<typeof usedTemplateSchema>;
 
-/** The reference of a spec into which its template has not been copied yet. Undefined for any other spec. */
+/** Returns the template reference of a spec that has not been resolved yet, and undefined for any other spec. */
 export function unresolvedTemplateOf(spec: unknown): TemplateReference | undefined {
   const { template } = (spec ?? {}) as { readonly template?: UsedTemplate | null };
   return (template?.resolved ?? undefined) === undefined ? (template ?? undefined) : undefined;
 }
 
 /**
- * Shows that somebody changed name or values in a copy of a resolved Workflow, whose steps still hold the old values.
- * It is FNV-1a. Numbers count by their value, because the API server spells them anew.
+ * An FNV-1a hash of the template name and parameter values. It reveals that somebody changed them in a copy of a
+ * resolved Workflow, whose steps still contain the old values. Numbers are hashed by value, because the API server
+ * reformats them.
  */
 export function checksumOf({ name, parameters }: TemplateReference): string {
   const given = Object.entries(parameters ?? {}).filter(([, value]) => value !== null);

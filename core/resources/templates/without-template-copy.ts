@@ -1,7 +1,8 @@
-// The dashboard's page uses this, so it stays apart from the schemas and their library.
+// Removes the fields that were copied from a WorkflowTemplate from a Workflow's spec. The dashboard's browser code uses
+// this, so it is separate from the schemas and does not import zod.
 import type { UsedTemplate } from './template-reference.ts';
 
-/** The spec as its author wrote it, without the copy of its template. A new Workflow with it reads the template again. */
+/** Returns the spec as its author wrote it. A new Workflow with this spec resolves the template again. */
 export function withoutTemplateCopy(spec: object): Record<string, unknown> {
   const { template } = spec as { readonly template?: UsedTemplate };
   if (template?.resolved === undefined) return { ...spec };

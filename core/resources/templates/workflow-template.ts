@@ -1,3 +1,4 @@
+// The schemas and types of a WorkflowTemplate: a reusable Workflow spec with typed parameters.
 import { z } from 'zod';
 import type { apiVersion } from '../api-group.ts';
 import { conditionsSchema, observedGeneration } from '../condition.ts';
@@ -40,7 +41,7 @@ export const parametersSchema = z
   .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] })
   .describe('The values that each run can choose.');
 
-/** Fields of a Workflow's spec that concern one run, and that a template therefore lacks. */
+/** Fields of a Workflow's spec that concern one particular run, and so are not allowed in a template. */
 export const oneRunKeys: readonly string[] = [
   'suspend',
   'cancel',

@@ -1,17 +1,19 @@
+// Projects how many concurrent tasks a worker pool will have when expected work arrives, so that `startAhead` can start
+// the right number of pods. Consecutive steps can reuse one pod, while parallel steps need several.
 import type { EndingWork, ExpectedWork } from './expected-work.ts';
 
-/** How much of a queue's expected work concerns a pool. */
+/** The limits that determine how much of a queue's expected work falls to this pool. */
 export interface QueueRoom {
-  /** Tasks for which pools that come earlier in the order have room. */
+  /** The number of tasks for which more preferred pools have capacity. */
   readonly elsewhere: number;
-  /** The most tasks that the rules of the queue let begin at once. */
+  /** The maximum number of tasks that the queue's rules allow to start at once. */
   readonly most: number;
 }
 
 /** The work that a pool has now. */
 export interface PresentLoad {
   readonly tasks: number;
-  /** The slots of the pods that are wanted for these tasks. */
+  /** The slots of the pods that these tasks need. */
   readonly slots: number;
   readonly ending: readonly EndingWork[];
   /** How long a task of the pool takes on average. Absent while unknown. */
@@ -19,25 +21,25 @@ export interface PresentLoad {
   readonly rooms: ReadonlyMap<string, QueueRoom>;
 }
 
-/** Delayed messages of the same second count as simultaneous. */
+/** Minimum assumed duration of a task, so that delayed messages of the same second count as concurrent. */
 const shortestTaskMs = 1_000;
 const wholeRoom: QueueRoom = { elsewhere: 0, most: Infinity };
 
-/**
- * How many tasks a pool has at each moment at which some work begins. Steps that follow each other need one pod, and
- * steps side by side need several.
- */
+/** The number of tasks that a pool has at each moment at which some expected work begins. */
 export class ExpectedLoad {
   readonly #present: PresentLoad;
   readonly #moments: readonly { readonly work: ExpectedWork; tasks: number; readonly added: Map<string, number> }[];
 
-  /** `all`: the work that may be added. */
+  /** `all` is all the work that may be added later. */
   constructor(all: readonly ExpectedWork[], present: PresentLoad, nowMs: number) {
     this.#present = present;
     this.#moments = all.map((work) => ({ work, tasks: leftAt(work, present, nowMs), added: new Map() }));
   }
 
-  /** Adds work. Returns the most tasks that the pool has while it lasts, or 0 if other pools take it all. */
+  /**
+   * Adds work. Returns the peak number of tasks that the pool has while the work lasts, or 0 if other pools take all of
+   * it.
+   */
   add(work: ExpectedWork): number {
     const { rooms, taskMs = Infinity } = this.#present;
     const { queue, atMs, tasks, untilMs = atMs + Math.max(shortestTaskMs, taskMs) } = work;
@@ -57,8 +59,9 @@ export class ExpectedLoad {
 }
 
 /**
- * The present tasks that are left when the work begins. Below 0 if tasks end in another pool of the queue, whose pods
- * are free then. A late task ends before the later steps of its own run, but nobody knows when.
+ * Returns how many of the current tasks remain when the work begins. Negative if tasks end in another pool of the
+ * queue, whose pods are then free. An overdue task ends at an unknown time, but certainly before the later steps of its
+ * own run.
  */
 function leftAt(
   { atMs, workflow }: ExpectedWork,

@@ -1,3 +1,5 @@
+// Predicts whether a future step with `cache` will miss the cache and so need a worker. The forecast uses this to avoid
+// starting pods for tasks whose results will come from the cache.
 import { sourceTasksOf } from '../../cache/call-sources.ts';
 import type { TaskStep } from '../../canvas/plan.ts';
 import { pastValues, timedAs } from '../../history/step-times.ts';
@@ -7,34 +9,40 @@ import type { ForeseenRun } from './run-timeline.ts';
 
 /** What the cache has for a step that is not due yet. */
 export interface Outlook {
-  /** From this time on it has no entry that the step could use. */
+  /** From this time on, the cache has no entry that the step could use. */
   readonly untilMs: number;
-  /** That is the entry of the very call. Otherwise its arguments are not known yet, and it is the task's newest one. */
+  /**
+   * Whether the entry is for exactly this call. Otherwise the call's arguments are not known yet, and the entry is the
+   * task's newest one.
+   */
   readonly isExact: boolean;
 }
 
 export interface CachedRun extends ForeseenRun {
   readonly noCache?: boolean | undefined;
-  /** By step. Default: nothing is known of the cache. */
+  /** Keyed by step. Default: nothing is known about the cache. */
   readonly outlooks?: ReadonlyMap<number, Outlook> | undefined;
 }
 
-/** `Likely`: some of its calls will probably be sent. Undefined: no pod should start for the step. */
+/** `Likely`: some of the step's calls will probably be sent. Undefined: no pod should start for the step. */
 export type Miss = 'Certain' | 'Likely' | undefined;
 
-/** The first run of a step is always a miss, and says nothing about the next. */
+/** The first run of a step always misses the cache, and so says nothing about the next. */
 const leastRuns = 2;
 
-/** Whether a task that is due at this time will be sent. */
+/** Predicts whether a task that is due at `atMs` will miss the cache and be sent to a worker. */
 export function missOf(run: CachedRun, step: TaskStep, { slot, atMs }: { slot: number; atMs: number }): Miss {
-  // A failure makes no entry, so a retry is sent.
+  // A failure creates no cache entry, so a retry is always sent.
   if (step.cache === undefined || run.noCache === true || readSlot(run.state.slots, slot).attempt > 0) return 'Certain';
   const { untilMs, isExact } = run.outlooks?.get(step.index) ?? { untilMs: Infinity, isExact: false };
   if (atMs >= untilMs) return 'Certain';
   return !isExact && isLikely(run, step, atMs) ? 'Likely' : undefined;
 }
 
-/** The step ran in most earlier runs. Or it takes the result of a cached step that runs, and ran whenever that one did. */
+/**
+ * A miss is likely if the step ran in most earlier runs. It is also likely if the step takes the result of a cached
+ * step that misses now, and ran at least as often as that step.
+ */
 function isLikely(run: CachedRun, step: TaskStep, atMs: number): boolean {
   const ran = runsOf(run, step);
   if (ran >= leastRuns && ran * 2 > run.past.length) return true;
@@ -42,7 +50,7 @@ function isLikely(run: CachedRun, step: TaskStep, atMs: number): boolean {
   return sources.some((each) => wasSent(run, each) || isLacking(run, each, atMs));
 }
 
-/** In how many earlier runs a task of the step was sent. */
+/** Counts the earlier runs in which a task of the step was sent. */
 function runsOf({ plan, past }: CachedRun, { index, map }: TaskStep): number {
   return pastValues(past, timedAs(plan)[index] ?? index, map === -1 ? 'took' : 'tasks').length;
 }

@@ -1,27 +1,32 @@
-/** Why work is expected. All but `History` name a certain time. */
+// The types of a forecast: the tasks that will become due in a queue, from timers, schedules or the timings of earlier
+// runs, and the current tasks that will end. Pools with `startAhead` start pods from it.
+
+/** Why work is expected. All sources except `History` give an exact time. */
 export type WorkSource = 'Timer' | 'DelayedMessage' | 'Schedule' | 'Beat' | 'History';
 
-/** Tasks that are not due yet, and will be at one moment. Times are milliseconds by the operator's clock. */
+/**
+ * Tasks that are not due yet, and will become due at the same moment. Times are milliseconds by the operator's clock.
+ */
 export interface ExpectedWork {
-  /** Stays the same when the time changes, and for every operator. */
+  /** A stable id, which is the same for every operator and does not change with the expected time. */
   readonly id: string;
   /** See `queueKey`. */
   readonly queue: string;
   readonly source: WorkSource;
-  /** In words, such as `train of Workflow nightly-1`. */
+  /** A description for users, such as `train of Workflow nightly-1`. */
   readonly work: string;
   readonly atMs: number;
   readonly tasks: number;
   /** When the tasks will have ended. Absent while unknown. */
   readonly untilMs?: number | undefined;
-  /** An earlier step takes longer than it ever did. `atMs` is then only the earliest time. */
+  /** Set if an earlier step is taking longer than in any past run. `atMs` is then only the earliest possible time. */
   readonly isLate?: boolean;
   readonly workflow?: string;
   /** Present for a run that has begun. */
   readonly step?: { readonly run: string; readonly step: number; readonly task: string };
 }
 
-/** Tasks of a run that are demand now, and will not be at `atMs`. */
+/** Tasks of a run that count as demand now, and will have ended at `atMs`. */
 export interface EndingWork extends Pick<ExpectedWork, 'queue' | 'atMs' | 'tasks'> {
   readonly workflow: string;
   readonly isLate: boolean;
@@ -34,7 +39,7 @@ export interface Forecast {
 
 export const noForecast: Forecast = { expected: [], ending: [] };
 
-/** Names a queue within its namespace, by its connection and its wire name. */
+/** Identifies a queue within its namespace, by its connection and its name in the broker. */
 export function queueKey(connection: string, queueName: string): string {
   return `${connection}/${queueName}`;
 }

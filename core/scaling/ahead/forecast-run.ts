@@ -1,3 +1,5 @@
+// Forecasts which tasks of one run will become due when, and in which queues, from its timers and the timings of
+// earlier runs. Pools with `startAhead` use the forecast to start pods before the tasks arrive.
 import { outermostOf } from '../../canvas/needs.ts';
 import { stepAt, type Plan, type PlanStep, type TaskStep } from '../../canvas/plan.ts';
 import { usualOf } from '../../history/step-times.ts';
@@ -10,11 +12,11 @@ import { RunTimeline, type ForeseenRun, type Moment } from './run-timeline.ts';
 
 export interface ForecastRun extends CachedRun {
   readonly workflow: string;
-  /** Absent for a run of a schedule that has not begun. */
+  /** The run id. Absent for a run of a CronWorkflow that has not begun. */
   readonly run48?: string;
   readonly maxParallel?: number | undefined;
   readonly deadlineMs?: number | undefined;
-  /** The queue of a slot's task. Undefined if no pool starts ahead for it. */
+  /** Returns the queue of the task in a state slot, or undefined if no pool with `startAhead` serves it. */
   readonly queueOf: (slot: number) => string | undefined;
 }
 
@@ -23,10 +25,10 @@ export interface RunForecast extends Forecast {
   readonly staleAtMs: number;
 }
 
-/** Of a run with more pieces of expected work, only the nearest count. */
+/** Maximum number of entries of expected work per run. The nearest ones are kept. */
 const mostPieces = 300;
 
-/** Which tasks of a run will be due when. Nothing is expected of a run that is going to fail. */
+/** Computes the forecast of a run. Nothing is expected from a run that is going to fail. */
 export function forecastRun(run: ForecastRun, nowMs: number): RunForecast {
   if (isFailing(run)) return { ...noForecast, staleAtMs: Infinity };
   const forecast = new GrowingForecast(run, nowMs);
@@ -48,7 +50,7 @@ function isFailing({ plan, state, states }: ForeseenRun): boolean {
   return isFound;
 }
 
-/** Whether an element around a failed step lets the run go on. */
+/** Whether an element around a failed step lets the run continue. */
 function isTolerated(plan: Plan, { parent }: PlanStep): boolean {
   if (parent === -1) return false;
   const outer = stepAt(plan, parent);
@@ -64,7 +66,7 @@ interface Piece {
   readonly begin: Moment;
   readonly end: Moment | undefined;
   readonly tasks: number;
-  /** Tells it from other pieces of the same step. */
+  /** Distinguishes the id of this entry from other entries of the same step. */
   readonly mark: string;
 }
 
@@ -72,7 +74,7 @@ class GrowingForecast {
   readonly #run: ForecastRun;
   readonly #nowMs: number;
   readonly #timeline: RunTimeline;
-  /** By queue and time, so that the members of a group are one piece. */
+  /** Keyed by time and queue, so that the members of a group form one entry. */
   readonly #expected = new Map<string, ExpectedWork>();
   readonly #ending = new Map<string, EndingWork>();
   #staleAtMs = Infinity;
@@ -128,7 +130,8 @@ class GrowingForecast {
   #addExpected(step: TaskStep, piece: Piece): void {
     const miss = missOf(this.#run, step, { slot: piece.slot, atMs: piece.begin.atMs });
     if (miss === 'Certain') this.#addSent(step, piece);
-    // The first run of a map had no hits, and far more tasks than later ones.
+    // Uses the lowest task count of earlier runs, because the first run of a map had no cache hits and so far more
+    // tasks than later ones.
     const [fewest = 1] = this.#timeline.pastOf(step, 'tasks');
     if (miss === 'Likely')
       this.#addSent(step, { ...piece, tasks: Math.min(piece.tasks, this.#run.past.length > 1 ? fewest : 1) });

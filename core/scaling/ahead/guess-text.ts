@@ -1,4 +1,7 @@
-/** Describes expected work in words. The dashboard's page imports this file, so it must not load a schema. */
+// Describes in words the predictions for which `startAhead` has started or kept pods. The dashboard's page imports this
+// file, so it must not load a schema.
+
+/** The wording for each source of expected work. */
 import { msOf } from '../../base/iso-date.ts';
 import type { ShownGuess } from '../../resources/start-ahead.ts';
 import type { WorkSource } from './expected-work.ts';
@@ -11,7 +14,10 @@ const because: Readonly<Record<string, string | undefined>> = {
   History: 'expected from earlier runs',
 } satisfies Record<WorkSource, string>;
 
-/** `1 pod was started for train of Workflow a, due at …`. Undefined if no guess has pods. */
+/**
+ * Returns a sentence such as `1 pod was started for train of Workflow a, due at …`, or undefined if no prediction has
+ * pods.
+ */
 export function guessesText(guesses: readonly ShownGuess[], nowMs?: number): string | undefined {
   const [first, ...others] = guesses.filter(({ pods }) => pods > 0);
   if (first === undefined) return undefined;
@@ -19,7 +25,10 @@ export function guessesText(guesses: readonly ShownGuess[], nowMs?: number): str
   return guessText(first, nowMs) + (more === 0 ? '' : `, and ${more} more for other work`);
 }
 
-/** It names a time only while that lies ahead. So a text that is stored, and may be read at any time, gets no `nowMs`. */
+/**
+ * Mentions the expected time only while it is in the future. Omit `nowMs` for a text that is stored, because that may
+ * be read at any time.
+ */
 export function guessText({ pods, kept, work, source, expectedAt }: ShownGuess, nowMs?: number): string {
   const many = pods === 1 ? '1 pod' : `${pods} pods`;
   const verb = kept === true ? `${pods === 1 ? 'is' : 'are'} kept` : `${pods === 1 ? 'was' : 'were'} started`;

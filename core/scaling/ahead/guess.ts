@@ -1,3 +1,5 @@
+// A prediction is expected work for which a pool has started or kept pods early (`startAhead`). This file has its time
+// budget, the rule for when expected work may start or keep pods, and the measure of what a prediction saved or wasted.
 import type { ExpectedWork } from './expected-work.ts';
 
 /** Expected work for which a pool has pods, or had some. */
@@ -5,11 +7,11 @@ export interface Guess extends Pick<ExpectedWork, 'id' | 'work' | 'workflow'> {
   readonly source: string;
   readonly expectedAtMs: number;
   readonly pods: number;
-  /** Present exactly while `pods` is above 0. */
+  /** Since when it has had pods. Present exactly while `pods` is above 0. */
   readonly sinceMs?: number | undefined;
-  /** The pods were there already at `sinceMs`. */
+  /** Whether the pods already existed at `sinceMs`, and were kept instead of started. */
   readonly isKept: boolean;
-  /** For how long it had pods before `sinceMs`. */
+  /** How long it had pods before `sinceMs`. */
   readonly spentMs: number;
   /** Since when the work is no longer expected. */
   readonly goneSinceMs?: number | undefined;
@@ -17,35 +19,38 @@ export interface Guess extends Pick<ExpectedWork, 'id' | 'work' | 'workflow'> {
 
 /** How far ahead of work a pool acts, in milliseconds. */
 export interface AheadTimes {
-  /** For how long one guess may have pods. */
+  /** How long one prediction may have pods. */
   readonly budgetMs: number;
-  /** Pods start when work is so near. */
+  /** Pods are started when the work is due within this time. */
   readonly leadMs: number;
-  /** Pods that exist stay when work is so near. */
+  /** Existing pods are kept when the work is due within this time. */
   readonly keepMs: number;
 }
 
-/** An idle pod needs about so long to go, which counts towards `startAhead`. */
+/** The approximate time that an idle pod needs to terminate, which counts towards `startAhead`. */
 const leavingMs = 2_000;
 const leastKeepMs = 60_000;
-/** Work that is nearer asks for its pods by itself in a moment. It may be counted as demand already. */
+/**
+ * No pods are started for work that is nearer than this. It will cause a scale-up itself in a moment, and may already
+ * be counted as demand.
+ */
 const tooNearMs = 500;
 
-/** `limitMs` is `startAhead`. While the start time is unknown, pods start as early as the limit allows. */
+/** `limitMs` is `startAhead`. While the start time of pods is unknown, they start as early as the limit allows. */
 export function aheadTimesOf(limitMs: number, startMs: number | undefined): AheadTimes {
   const budgetMs = limitMs - Math.min(leavingMs, limitMs / 20);
-  // The rest of the budget is for work that comes a little late.
+  // The remainder of the budget is for work that arrives slightly late.
   const farthestMs = 0.9 * budgetMs;
   const leadMs = Math.min(farthestMs, startMs === undefined ? Infinity : 1.05 * startMs + 2_000);
   return { budgetMs, leadMs, keepMs: Math.min(farthestMs, Math.max(leastKeepMs, 2 * leadMs)) };
 }
 
-/** For how long a guess may still have pods. */
+/** Returns how much longer a prediction may have pods. */
 export function leftMsOf(guess: Guess | undefined, { budgetMs }: AheadTimes, nowMs: number): number {
   return budgetMs - (guess?.spentMs ?? 0) - (nowMs - (guess?.sinceMs ?? nowMs));
 }
 
-/** What expected work may ask of its pool now. Undefined: nothing. */
+/** Decides whether expected work may start pods now, may only keep existing ones, or neither (undefined). */
 export function claimOf(
   { atMs, isLate = false }: ExpectedWork,
   guess: Guess | undefined,
@@ -58,13 +63,13 @@ export function claimOf(
   return inMs <= times.leadMs && inMs >= tooNearMs ? 'Start' : 'Keep';
 }
 
-/** How the pods of a guess ended. */
+/** The outcome of a prediction whose pods were used or released. */
 export interface GuessOutcome {
   readonly isUsed: boolean;
   readonly pods: number;
   /** How much longer the work would have waited for a pod. */
   readonly savedMs: number;
-  /** For how long the pods together existed longer than they would have without the guess. */
+  /** The pod time, summed over all pods, that would not have been spent without the prediction. */
   readonly wastedMs: number;
 }
 

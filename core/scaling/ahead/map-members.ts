@@ -1,3 +1,5 @@
+// Helpers with which the forecast of a run handles steps inside maps: how many of their members are active or wait for
+// a timer, and how many can start at once.
 import { needsOf } from '../../canvas/needs.ts';
 import { stepAt, type MapStep, type Plan, type PlanStep } from '../../canvas/plan.ts';
 import { itemsOf } from '../../history/run-shape.ts';
@@ -5,9 +7,9 @@ import { forEachTaskSlot } from '../../workflow/state/layout.ts';
 import { retriesAt, slotStateAt, tickMs, ticksAt } from '../../workflow/state/slots.ts';
 import type { ForeseenRun } from './run-timeline.ts';
 
-/** Members of a step whose timers end within the same second. */
+/** The members of a step whose timers expire within the same second. */
 export interface MemberTimers {
-  /** One of their slots. */
+  /** The state slot of one of them. */
   readonly slot: number;
   ticks: number;
   tasks: number;
@@ -15,13 +17,15 @@ export interface MemberTimers {
 
 /** The members of a step within a map. */
 export interface BegunMembers {
-  /** Those that are due or at workers. */
+  /** The number of members that are due or running. */
   active: number;
-  /** By the second, and by whether they are retries, which may go to another queue. */
+  /** Keyed by the second, and by whether the members are retries, which may go to another queue. */
   readonly timers: Map<string, MemberTimers>;
 }
 
-/** The steps within maps that have a member which no longer waits for other steps. */
+/**
+ * Returns, by step, the members of those steps within maps that have a member which no longer waits for other steps.
+ */
 export function begunMembersOf({ plan, state, states }: ForeseenRun): ReadonlyMap<number, BegunMembers> {
   const begun = new Map<number, BegunMembers>();
   if (state.maps.size === 0) return begun;
@@ -45,7 +49,7 @@ function addTimer({ timers }: BegunMembers, slots: Uint8Array, slot: number): vo
   timers.set(key, known);
 }
 
-/** A step within a map, and the elements around it. The outermost map is not among them. */
+/** Returns a step within a map and its enclosing elements, up to but excluding the outermost map. */
 export function withinMap(plan: Plan, step: PlanStep): readonly PlanStep[] {
   return step.map === -1 ? [] : [step, ...withinMap(plan, stepAt(plan, step.parent))];
 }
@@ -55,13 +59,16 @@ export function beginsWithMap(plan: Plan, step: PlanStep): boolean {
   return withinMap(plan, step).every((each) => needsOf(plan, each).length === 0);
 }
 
-/** The maps around a step, the innermost first. */
+/** Returns the maps that enclose a step, innermost first. */
 export function mapsAround(plan: Plan, { map }: PlanStep): readonly MapStep[] {
   const outer = map === -1 ? undefined : stepAt(plan, map);
   return outer?.kind === 'Map' ? [outer, ...mapsAround(plan, outer)] : [];
 }
 
-/** How many members the maps let begin at once. `Infinity` if only an earlier step will tell. */
+/**
+ * Returns how many members the maps allow to start at once. `Infinity` if that depends on the result of an earlier
+ * step.
+ */
 export function mostAtOnce(maps: readonly MapStep[]): number {
   const counts = maps.map((map) => {
     const members = Math.ceil((itemsOf(map) ?? Infinity) / (map.chunk ?? 1));

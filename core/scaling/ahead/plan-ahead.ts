@@ -1,3 +1,6 @@
+// Predictive scaling (`startAhead`): decides for which expected work a worker pool starts or keeps pods before the work
+// arrives. Each such pod belongs to one prediction, and each prediction has pods for at most `startAhead`, however
+// often its expected time changes.
 import { defined } from '../../base/defined.ts';
 import { mostGuesses } from '../../resources/start-ahead.ts';
 import { ExpectedLoad, type PresentLoad } from './expected-load.ts';
@@ -5,7 +8,7 @@ import type { ExpectedWork } from './expected-work.ts';
 import { aheadTimesOf, claimOf, leftMsOf, outcomeOf, type AheadTimes, type Guess, type GuessOutcome } from './guess.ts';
 
 export interface AheadSpec {
-  /** `startAhead`. With 0, all guesses end. */
+  /** `startAhead`. With 0, all predictions end. */
   readonly limitMs: number;
   /** How long a pod takes to become ready. Absent while unknown. */
   readonly startMs?: number | undefined;
@@ -15,31 +18,31 @@ export interface AheadSpec {
 
 export interface AheadObservation {
   readonly expected: readonly ExpectedWork[];
-  /** False while runs are being taken over. Work that is missing in `expected` may then still come. */
+  /** False while the operator is still resuming runs. Work that is missing from `expected` may then still come. */
   readonly isComplete: boolean;
   readonly present: PresentLoad;
-  /** Pods that the pool would have without expected work. */
+  /** The number of pods that the pool would have without expected work. */
   readonly wanted: number;
-  /** Pods asked for now. */
+  /** The current replica count. */
   readonly replicas: number;
   /** When new tasks were last seen on the pool's queues. */
   readonly workCameAtMs: number;
 }
 
 export interface AheadPlan {
-  /** To be passed to the next call. The pool needs their pods in addition to the wanted ones. */
+  /** To be passed to the next call. The pool needs their pods in addition to `wanted`. */
   readonly guesses: readonly Guess[];
-  /** Of the guesses that have just lost their pods. */
+  /** The outcomes of the predictions that have just lost their pods. */
   readonly outcomes: readonly GuessOutcome[];
-  /** When the plan changes although nothing else does. `Infinity`: never. */
+  /** When the plan will change even if its inputs do not. `Infinity` if never. */
   readonly lookAgainAtMs: number;
 }
 
-/** Work that is no longer expected has usually become due. Its pods wait so long for it to show in a queue. */
+/** Work that is no longer expected has usually become due. Its pods wait this long for it to appear in a queue. */
 const arrivalMs = 10_000;
-/** A queue may show the work so much earlier than the forecast drops it. */
+/** Work may appear in a queue this long before the forecast drops it. */
 const forecastLagMs = 2_000;
-/** The effort grows with the square of this number. */
+/** Maximum number of pod requests that are considered. The effort grows with the square of this number. */
 const mostClaims = 300;
 
 interface Planning {
@@ -51,10 +54,7 @@ interface Planning {
   readonly coming: ReadonlyMap<string, ExpectedWork>;
 }
 
-/**
- * Decides for which expected work a pool has pods. Each pod belongs to one guess, and each guess has pods for
- * `limitMs` at most, however often its time changes.
- */
+/** Computes the next predictions from the `known` ones and the current forecast. */
 export function planAhead(spec: AheadSpec, seen: AheadObservation, known: readonly Guess[], nowMs: number): AheadPlan {
   const mayCome = ({ source, atMs, queue }: ExpectedWork): boolean =>
     (source === 'History' || atMs > nowMs) && seen.present.rooms.get(queue)?.most !== 0;
@@ -70,7 +70,10 @@ export function planAhead(spec: AheadSpec, seen: AheadObservation, known: readon
   return { guesses, outcomes, lookAgainAtMs: nextChange(guesses, planning) };
 }
 
-/** A full list forgets the guesses for runs that hang. They get no pods before their run has moved on. */
+/**
+ * When the list is full, drops the predictions for overdue runs. They get no pods anyway until their run has made
+ * progress.
+ */
 function withRoom(known: readonly Guess[], coming: Planning['coming']): readonly Guess[] {
   if (known.length < mostGuesses) return known;
   return known.filter(({ id, pods }) => pods > 0 || coming.get(id)?.isLate !== true);
@@ -85,7 +88,9 @@ function isUsed(guess: Guess, { seen, times, nowMs }: Planning): boolean {
   return seen.workCameAtMs >= (guess.goneSinceMs ?? nowMs) - forecastLagMs && leftMsOf(guess, times, nowMs) > 0;
 }
 
-/** A guess without pods is kept while its work may come, so that the time it has spent still counts. */
+/**
+ * A prediction without pods is retained while its work may still come, so that the budget it has spent still counts.
+ */
 function isRemembered(guess: Guess, planning: Planning): boolean {
   const { goneSinceMs, pods } = guess;
   if (planning.spec.limitMs === 0) return false;
@@ -98,7 +103,7 @@ function withoutPods(guess: Guess, nowMs: number): Guess {
   return { ...guess, pods: 0, sinceMs: undefined, isKept: false, spentMs };
 }
 
-/** The guesses that have pods from now on, by id. */
+/** Returns the predictions that have pods from now on, by id. */
 function grantPods(known: ReadonlyMap<string, Guess>, planning: Planning): ReadonlyMap<string, Guess> {
   const { spec, seen, nowMs } = planning;
   const granted = new Map<string, Guess>();
@@ -119,7 +124,7 @@ function grantPods(known: ReadonlyMap<string, Guess>, planning: Planning): Reado
   let places = mostGuesses - known.size;
   for (const { work, guess, claim } of claims) {
     const missing = Math.min(spec.maxReplicas, Math.ceil(load.add(work) / spec.tasksPerPod)) - taken;
-    // A guess keeps its pods when the present demand dips. Otherwise they would start and stop all the time.
+    // A prediction keeps its pods when the current demand dips. Otherwise pods would start and stop all the time.
     const pods = Math.max(claim === 'Start' ? missing : 0, Math.min(Math.max(missing, podsOf(guess)), spare()));
     if (pods === 0 || (guess === undefined && places === 0)) continue;
     if (guess === undefined) places -= 1;
@@ -137,7 +142,10 @@ function awaitsArrival(guess: Guess, planning: Planning): boolean {
   return !coming.has(guess.id) && leftMsOf(guess, times, nowMs) > 0 && isRemembered(guess, planning);
 }
 
-/** Work that has pods comes first, then what is certain, then what is nearest. */
+/**
+ * Returns the pod requests of expected work by priority: first work that already has pods, then work with an exact
+ * time, then the nearest.
+ */
 function claimsOf(known: ReadonlyMap<string, Guess>, { coming, times, nowMs }: Planning) {
   const claims = [...coming.values()].flatMap((work) => {
     const guess = known.get(work.id);
@@ -162,7 +170,8 @@ function nextChange(guesses: readonly Guess[], { coming, times, nowMs, seen }: P
   const moments = guesses.flatMap((guess) => [
     guess.pods > 0 ? nowMs + leftMsOf(guess, times, nowMs) : Infinity,
     seen.isComplete ? (guess.goneSinceMs ?? Infinity) + arrivalMs : nowMs + 1_000,
-    // A short task may come and go between two readings of its queue, and then nothing wakes the pool.
+    // Polls every second, because a short task may come and go between two readings of its queue, and then nothing
+    // triggers a reconcile of the pool.
     guess.pods > 0 && guess.goneSinceMs !== undefined ? nowMs + 1_000 : Infinity,
     coming.get(guess.id)?.atMs ?? Infinity,
   ]);

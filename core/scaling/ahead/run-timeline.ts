@@ -1,3 +1,5 @@
+// Estimates when each element of a run will begin and end, from the run's state, its countdowns and etas, and the
+// timings of earlier runs with the same steps. `forecast-run.ts` turns these times into expected work.
 import { membersOf } from '../../canvas/members.ts';
 import { needsOf } from '../../canvas/needs.ts';
 import { stepAt, type Plan, type PlanStep } from '../../canvas/plan.ts';
@@ -7,27 +9,27 @@ import type { RunState } from '../../workflow/state/run-state.ts';
 import { readSlot, slotStateAt, tickMs } from '../../workflow/state/slots.ts';
 import { TaskTimes } from '../../workflow/status/task-times.ts';
 
-/** A run that goes on, or one that will begin. Times are milliseconds by the operator's clock. */
+/** A run that is in progress or will begin. Times are milliseconds by the operator's clock. */
 export interface ForeseenRun {
   readonly plan: Plan;
   readonly state: RunState;
-  /** By slot. Empty for a run that has not begun. */
+  /** Indexed by state slot. Empty for a run that has not begun. */
   readonly states: readonly ElementState[];
   readonly roundsAt: readonly number[];
   readonly beginsAtMs: number;
-  /** Of earlier runs with the same steps. */
+  /** The timings of earlier runs with the same steps. */
   readonly past: readonly RunStepTimes[];
 }
 
 export interface Moment {
   readonly atMs: number;
-  /** It follows from the times of earlier runs. */
+  /** Whether the time is estimated from the timings of earlier runs. */
   readonly isGuessed: boolean;
-  /** An earlier step takes longer than it ever did, so this is only the earliest time. */
+  /** Whether an earlier step is taking longer than in any past run, so that this is only the earliest possible time. */
   readonly isLate: boolean;
 }
 
-/** When the elements outside of maps begin and end. Undefined stands for a time that nobody knows, and for never. */
+/** The begin and end times of the elements outside maps. Undefined means unknown or never. */
 export class RunTimeline {
   readonly #run: ForeseenRun;
   readonly #nowMs: number;
@@ -39,7 +41,8 @@ export class RunTimeline {
     this.#run = run;
     this.#nowMs = nowMs;
     this.#times = new TaskTimes(run.plan, run.state, run.roundsAt);
-    // Each element is looked at after those that it needs. Otherwise a long row of them would overflow the stack.
+    // Computes each element after its prerequisites. Otherwise the recursion over a long chain would overflow the
+    // stack.
     for (const step of run.plan.steps) {
       if (step.map !== -1) continue;
       if (step.kind === 'Task' || step.kind === 'Map') this.endOf(step.index);
@@ -51,7 +54,7 @@ export class RunTimeline {
     return this.#run.states[slot] ?? 'Waiting';
   }
 
-  /** A time of the run's slots. */
+  /** Converts a time from a state slot, in ticks since the run began. */
   at(ticks: number): Moment {
     return { atMs: this.#run.beginsAtMs + ticks * tickMs, isGuessed: false, isLate: false };
   }
@@ -75,7 +78,9 @@ export class RunTimeline {
     return { ...free, atMs: Math.max(free.atMs + countdownMs, beginsAtMs + etaMs - state.begunAtMs) };
   }
 
-  /** As long after `from` as earlier runs took. Once the usual time has passed, only the slower runs count. */
+  /**
+   * Adds the time that earlier runs typically took to `from`. Once that time has passed, only the slower runs count.
+   */
   after(from: Moment | undefined, step: PlanStep, field: 'took' | 'after'): Moment | undefined {
     const times = this.pastOf(step, field).map((seconds) => Math.max(tickMs, Math.round(seconds * 1_000)));
     const usual = usualOf(times);
@@ -91,7 +96,7 @@ export class RunTimeline {
     return past.length === 0 ? [] : pastValues(past, timedAs(plan)[index] ?? index, field);
   }
 
-  /** Nobody knows whether an element runs before its condition was evaluated. */
+  /** Whether the element's condition has not been evaluated yet, so that it is unknown whether it will run. */
   #isUndecided({ when, index }: PlanStep): boolean {
     const { slots, admitted } = this.#run.state;
     return when !== undefined && !admitted.has(index) && slotStateAt(slots, index) === 'Waiting';

@@ -1,3 +1,5 @@
+// Converts the predictions of `startAhead` to and from `status.ahead.guesses` of a WorkerPool. The next leader restores
+// them from there, so that their time budgets survive a failover.
 import { cutText } from '../../base/cut-text.ts';
 import { defined } from '../../base/defined.ts';
 import { parseDurationMs } from '../../base/duration.ts';
@@ -7,7 +9,7 @@ import { mostGuessCharacters, type ShownGuess } from '../../resources/start-ahea
 import { utcText } from '../../schedules/time-text.ts';
 import type { Guess } from './guess.ts';
 
-/** A guess as status has it. Its times are rounded so that the next operator never has more of `startAhead` left. */
+/** Times are rounded so that the next operator never has more of the `startAhead` budget left than this one. */
 export function shownGuess(guess: Guess): ShownGuess {
   const { id, work, workflow, source, expectedAtMs, pods, sinceMs, isKept, spentMs } = guess;
   return {
@@ -18,7 +20,10 @@ export function shownGuess(guess: Guess): ShownGuess {
   };
 }
 
-/** Inverse of `shownGuess`. A time in the future was written by an operator with a faster clock, and counts as now. */
+/**
+ * Inverse of `predictionToStatus`. A time in the future was written by an operator whose clock is ahead, and counts as
+ * now.
+ */
 export function guessOf(shown: ShownGuess, nowMs: number): Guess {
   const { id, work, workflow, source, expectedAt, pods, since = '', kept = false, spent = '' } = shown;
   return {

@@ -1,13 +1,22 @@
-/** How much memory the runs of one operator may take. */
+// Admission control for runs: limits how many the operator drives at once, by their estimated memory. Runs that do not
+// fit wait in FIFO queues (`line`), by namespace and kind of run, and the queue that uses the least memory goes first.
+
+/** The memory budget for the runs of one operator. */
 export interface RunRoom {
   readonly allBytes: number;
-  /** A line whose runs take less may begin more beyond `allBytes`, so that a flood stops only its own line. */
+  /**
+   * The guaranteed minimum of each queue. A queue that uses less may start runs even beyond `allBytes`, so that a flood
+   * blocks only its own queue.
+   */
   readonly floorBytes: number;
-  /** The most that the floors of all lines add up to. */
+  /** The limit on the sum of the guaranteed minimums of all queues. */
   readonly floorsBytes: number;
 }
 
-/** Node gives its heap half of the container's memory. `copiesBytes`: what the copies of all Workflows take of that. */
+/**
+ * Derives the budget from the container's memory, half of which Node gives its heap. `copiesBytes` is what the cached
+ * Workflow objects take of that.
+ */
 export function runRoomOf(memoryBytes: number, copiesBytes: number): RunRoom {
   return {
     allBytes: (memoryBytes * 3) / 8 - copiesBytes,
@@ -17,14 +26,14 @@ export function runRoomOf(memoryBytes: number, copiesBytes: number): RunRoom {
 }
 
 export interface Claim {
-  /** The runs of one line begin in the order in which they asked. */
+  /** The admission queue of the run. The runs of one queue start in the order of their requests. */
   readonly line: string;
   readonly bytes: number;
 }
 
 /**
- * Decides which runs may begin. A run is admitted while any room is left, whatever its own size, so that small runs
- * cannot keep a large one waiting.
+ * Decides which runs may start. A run is admitted while any budget is left, whatever its own size, so that small runs
+ * cannot starve a large one.
  */
 export class RunAdmission {
   readonly #room: () => RunRoom;
@@ -43,7 +52,7 @@ export class RunAdmission {
     return claim !== undefined && this.#waiting.get(claim.line)?.has(key) !== true;
   }
 
-  /** Puts a run at the end of its line, unless it stands there or was admitted. */
+  /** Appends a run to its queue, unless it is already waiting there or was admitted. */
   ask(key: string, claim: Claim): void {
     if (this.isAdmitted(key) || this.#claims.get(key)?.line === claim.line) return;
     this.release(key);
@@ -51,7 +60,7 @@ export class RunAdmission {
     this.#waiting.set(claim.line, (this.#waiting.get(claim.line) ?? new Map<string, Claim>()).set(key, claim));
   }
 
-  /** Counts a run with its present size, whether there is room or not. It stays in the line that admitted it. */
+  /** Charges a run at its current size, even if that exceeds the budget. It stays in the queue that admitted it. */
   hold(key: string, claim: Claim): void {
     const { line } = (this.isAdmitted(key) ? this.#claims.get(key) : undefined) ?? claim;
     this.release(key);
@@ -59,7 +68,7 @@ export class RunAdmission {
     this.#count(line, claim.bytes);
   }
 
-  /** Frees the room of a run, or its place in its line. */
+  /** Frees the memory charged to a run, or removes it from its queue if it is waiting. */
   release(key: string): void {
     const claim = this.#claims.get(key);
     if (claim === undefined) return;
@@ -69,7 +78,7 @@ export class RunAdmission {
     else if (waiting.size === 0) this.#waiting.delete(claim.line);
   }
 
-  /** Admits as many runs as there is room for, and returns them. */
+  /** Admits as many runs as the budget allows, and returns their keys. */
   admit(): readonly string[] {
     const admitted: string[] = [];
     for (let next = this.#next(); next !== undefined; next = this.#next()) {
@@ -79,7 +88,7 @@ export class RunAdmission {
     return admitted;
   }
 
-  /** The first run of the line that holds least, if there is room for it. */
+  /** Returns the first run of the queue that uses the least memory, if the budget allows it. */
   #next(): readonly [string, Claim] | undefined {
     let least: { readonly bytes: number; readonly runs: ReadonlyMap<string, Claim> } | undefined;
     for (const [line, runs] of this.#waiting) {
@@ -89,7 +98,7 @@ export class RunAdmission {
     if (least === undefined) return undefined;
     const { allBytes, floorBytes, floorsBytes } = this.#room();
     const hasRoom = this.#heldBytes < allBytes || (least.bytes < floorBytes && this.#floorsBytes < floorsBytes);
-    // The runs that hold all the room may be waiting for one of an idle line.
+    // A queue with no admitted run always gets one, because the runs that use up the budget may be waiting for it.
     return hasRoom || least.bytes === 0 ? least.runs.entries().next().value : undefined;
   }
 

@@ -2,17 +2,20 @@ import type { Plan, TaskStep } from '#core/canvas/plan.ts';
 import { initialState } from '../state/initial-state.ts';
 import { expectedTasks } from '../status/expected-tasks.ts';
 
-/** What decides where a run begins and how much room it needs. A Workflow that waits keeps this, and not its plan. */
+/**
+ * A small summary of a run's plan, which determines the connection on which the run starts and its estimated memory. A
+ * Workflow that waits for admission retains this instead of its whole plan.
+ */
 export interface RunOutline {
   readonly steps: number;
-  /** The tasks of those maps whose size the spec tells. */
+  /** The number of tasks in those maps whose size the spec determines. */
   readonly mapTasks: number;
-  /** The task whose queue decides the home of the run. */
+  /** The task whose queue determines the run's home: the connection whose Redis stores its state. */
   readonly firstTask: Pick<TaskStep, 'task' | 'queue' | 'path'>;
   readonly defaultQueue: string | undefined;
 }
 
-/** Undefined for a plan without tasks, which needs no run. */
+/** Returns undefined for a plan without tasks, which needs no run. */
 export function outlineOf(plan: Plan, defaultQueue: string | undefined): RunOutline | undefined {
   const first = plan.steps.find((step): step is TaskStep => step.kind === 'Task');
   if (first === undefined) return undefined;

@@ -1,29 +1,34 @@
+// Estimates how much of the operator's heap a Workflow takes: for its cached object, and for its run. Admission control
+// (`run-admission.ts`) uses the estimate to decide which runs may start.
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { RunOutline } from './run-outline.ts';
 
-/** Bytes of the heap of Node 24 after a full collection, rounded up. */
+/** Heap bytes per unit, measured on Node 24 after a full garbage collection and rounded up. */
 const bytes = { copy: 1_800, object: 24, field: 8, text: 16, run: 12_500, step: 450, task: 40 };
 
-/** What the shortest step adds to the copy of its Workflow. */
+/** What the smallest possible step adds to the cached Workflow. */
 const leastStepBytes = bytes.object + 2 * bytes.field + bytes.text;
 
-/** The size of a canvas comes from an annotation, where a user may write any number. */
+/** Caps the size of a canvas, which comes from an annotation in which a user may write any number. */
 const mostCanvasBytes = 64 * 2 ** 20;
 
-/** Taken for a copy that this operator does not look at, because another one has its namespace. */
+/**
+ * The size assumed for a cached Workflow that this operator does not reconcile, because its namespace belongs to
+ * another operator.
+ */
 export const usualCopyBytes = 4_000;
 
-/** An estimate of the operator's memory for one Workflow. The results of its tasks have a share of their own. */
+/** An estimate of the operator's memory for one Workflow. The results of its tasks have a separate budget. */
 export interface WorkflowWeight {
-  /** For as long as the Workflow exists. */
+  /** The cached object, for as long as the Workflow exists. */
   readonly copyBytes: number;
-  /** In addition, while its run is driven. */
+  /** In addition, while the engine drives its run. */
   readonly runBytes: number;
 }
 
 /**
- * Without an `outline` it is taken to have as many steps as its status and its size allow. `canvasBytes`: the
- * size of a canvas that is compressed or kept apart.
+ * Without an `outline`, the Workflow is assumed to have as many steps as its status and its size allow. `canvasBytes`
+ * is the size of a canvas that is compressed or offloaded.
  */
 export function weightOf(workflow: Workflow, outline?: RunOutline, canvasBytes = 0): WorkflowWeight {
   const specBytes = parsedBytes(workflow.spec);
@@ -36,7 +41,7 @@ export function weightOf(workflow: Workflow, outline?: RunOutline, canvasBytes =
   };
 }
 
-/** Without recursion, because arguments may be nested to any depth. */
+/** Estimates the heap size of parsed JSON. Iterative, because arguments may be nested to any depth. */
 function parsedBytes(json: unknown): number {
   const open = [json];
   let sum = 0;

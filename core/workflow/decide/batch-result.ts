@@ -1,3 +1,5 @@
+// Validates the result of a task in a map with `batch`. Such a task gets a list of items, and must return a list with
+// one result for each.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
 import { itemCount } from '#core/celery/list-parts.ts';
@@ -12,8 +14,8 @@ import { itemsOfMember, mapAt } from '../values/value.ts';
 import type { Observation } from './observation.ts';
 
 /**
- * Turns the success of a batch into a failure unless it has one result for each item. Other records stay as they are.
- * Returns `TextsLeft` if the items have to be fetched and counted first.
+ * Turns the success of a batch into a failure unless it has one result for each item. Other records are returned
+ * unchanged. Returns `TextsLeft` if the items must be fetched and counted first.
  */
 export function checkedBatch(plan: Plan, state: RunState, seen: Observation, record: Recorded): Recorded | TextsLeft {
   const step = plan.steps[seen.step];
@@ -28,7 +30,7 @@ export function checkedBatch(plan: Plan, state: RunState, seen: Observation, rec
   return { at: record.at, slot: { ...record.slot, state: failedAs(step) }, keep };
 }
 
-/** Undefined if that is not known any more, because Redis has lost the list. */
+/** Returns how many items the batch was sent, or undefined if Redis has lost the list. */
 function itemsSent(plan: Plan, state: RunState, step: TaskStep, member: number): number | TextsLeft | undefined {
   try {
     return itemsOfMember(plan, state, mapAt(plan, step.map), member);

@@ -1,3 +1,5 @@
+// Expands the maps of a run once their input is ready: counts their items, and allocates state slots for their members.
+// A map fails instead if its input is not a list, or if it would exceed the limits of the run.
 import { limits } from '#core/base/limits.ts';
 import { maxMember } from '#core/base/task-id.ts';
 import type { MapStep, Plan } from '#core/canvas/plan.ts';
@@ -17,29 +19,32 @@ import { readSlot } from '../state/slots.ts';
 import { failureOfValue } from '../values/value-failure.ts';
 import { itemsOfMap, mapAt } from '../values/value.ts';
 
-/** What became of the maps that were to begin. */
+/** The outcome of expanding some maps. */
 export interface Beginnings {
-  /** The maps of the run with these expansions. */
+  /** All expanded maps of the run, including the new ones. */
   readonly maps: ExpandedMaps;
   readonly expansions: readonly Expansion[];
   /** The records of maps that failed. */
   readonly failed: readonly Recorded[];
-  /** What is missing for maps that cannot begin yet. */
+  /** The inputs that are missing for maps that cannot be expanded yet. */
   readonly lacks: readonly Lack[];
 }
 
-/** How the items of the map in a slot are grouped. Undefined while the cache has not been asked about all of them. */
+/**
+ * Returns how the items of the map in a slot are grouped into members, or undefined while cache lookups for them are
+ * pending.
+ */
 export type GroupsOf = (slot: number, step: number) => Pick<ExpandedMap, 'groups'> | undefined;
 
 export interface BeginContext {
   readonly nowTicks: number;
-  /** Default: members have the items in the order of the list. */
+  /** By default, the items are assigned to members in the order of the list. */
   readonly groupsOf?: GroupsOf | undefined;
 }
 
 type Members = Pick<ExpandedMap, 'count' | 'groups'>;
 
-/** Determines the members of the maps in these slots. If that is impossible, a map fails. */
+/** Determines the members of the maps in these slots. A map for which that is impossible fails. */
 export function beginMaps(
   plan: Plan,
   state: RunState,
@@ -66,7 +71,7 @@ export function beginMaps(
 function membersOf(map: MapStep, items: number, grouped: ReturnType<GroupsOf>): Members | undefined {
   if (grouped === undefined) return undefined;
   const { chunk = 1, maxFailures } = map;
-  // A bound in items has to know the length of a short last member, also where the list is not at hand.
+  // A `maxFailures` that counts items needs the length of a short last member, even where the list is not loaded.
   const groups = grouped.groups ?? (countsItems(maxFailures) && items % chunk > 0 ? groupsInOrder(items) : undefined);
   if (groups === undefined) return { count: memberCount(map, { count: items }) };
   return { count: new Grouping(decodeGroups(groups), chunk).count, groups };
@@ -82,15 +87,18 @@ function itemCountOf(plan: Plan, state: RunState, map: MapStep, member: number):
   }
 }
 
-/** The number of members that a run has with these maps, as `limits.canvasMembers` counts them. */
+/** Memoizes the number of members that a run has with these maps, as `limits.canvasMembers` counts them. */
 const knownMembers = new WeakMap<ExpandedMaps, number>();
 
-/** Gives slots to the members of maps, behind all others. Maps within maps get them only within the limits. */
+/** Allocates state slots for the members of maps, after all existing slots. Enforces the limits on nested maps. */
 class Room {
   readonly expansions: Expansion[] = [];
   readonly #plan: Plan;
   readonly #before: ExpandedMaps;
-  /** How many elements each map has for one member, without those of inner maps. Under -1, those outside of maps. */
+  /**
+   * The number of elements in one member of each map, without those of inner maps. Key -1 counts the elements outside
+   * maps.
+   */
   readonly #widths = new Map<number, number>();
   #slots: number;
   #members: number;
@@ -103,7 +111,7 @@ class Room {
     this.#members = knownMembers.get(before) ?? this.#counted();
   }
 
-  /** Returns the failure of a map that has too many members. */
+  /** Allocates the slots of one map. Returns a failure instead if it has too many members. */
   take(map: MapStep, { at, member }: { at: number; member: number }, own: Members): Failure | undefined {
     const { count } = own;
     const expanded = { base: this.#slots, width: map.width, ...own };
@@ -144,7 +152,7 @@ class Room {
   }
 }
 
-/** `numbers`: how many numbers of members the map needs in task ids. */
+/** Describes the limit that a map exceeds, if any. `numbers` is the range of member numbers that its task ids need. */
 function excessOf(members: number, numbers: number, slots: number): string | undefined {
   if (members > limits.canvasMembers)
     return `the workflow would have ${members}, and ${limits.canvasMembers} are allowed`;

@@ -1,3 +1,5 @@
+// Handles a task that stops what follows it, as Celery allows: by clearing `self.request.chain` or
+// `self.request.callbacks`. The cleared steps are marked PassedOver.
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
 import { whatFollows } from '#core/canvas/what-follows.ts';
@@ -10,13 +12,13 @@ import type { Observation } from './observation.ts';
 type Known = Pick<RunState, 'slots' | 'maps'>;
 
 /**
- * The records that pass over what a task has cleared of its request. They are stored together with its success, so no
- * checkpoint has the one without the others.
+ * Returns the records that mark the cleared steps. They are stored together with the task's success, so no checkpoint
+ * has one without the other.
  */
 export function clearedByTask(plan: Plan, state: Known, seen: Observation, success: Recorded): readonly Recorded[] {
   if (seen.seen !== 'Succeeded' || seen.cleared === undefined || success.slot.state !== 'Succeeded') return [];
   const { rest, links, laterLinks } = whatFollows(plan, stepAt(plan, seen.step));
-  // Celery keeps the callbacks of a chain at its last task, so they go with it.
+  // Celery attaches the callbacks of a chain to its last task, so they are cleared with it.
   const ofChain = plan.sent?.asCelery === true ? [...rest, ...laterLinks] : rest;
   const cleared = seen.cleared.flatMap((what) => (what === 'chain' ? ofChain : links));
   // A task whose result was lost runs again. By then it is too late to stop what followed its first run.
@@ -27,7 +29,7 @@ export function clearedByTask(plan: Plan, state: Known, seen: Observation, succe
   });
 }
 
-/** Whether anything within an element is recorded. */
+/** Whether any slot within an element has left its initial state. */
 export function hasBegun(plan: Plan, state: Known, index: number, member: number): boolean {
   const step = stepAt(plan, index);
   const slot = readSlot(state.slots, slotOf(plan, state.maps, index, member));

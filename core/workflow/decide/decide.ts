@@ -1,3 +1,6 @@
+// The decision step of the workflow engine: applies new observations (task results and attempt events) to the state of
+// a run, and returns the slot changes to store and the tasks that are now due. It does no I/O. `operator/runs` calls it
+// once in each pass.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { Recorded, Expansion } from '../state/advance.ts';
 import type { Blocks } from '../evaluate/blocks.ts';
@@ -33,9 +36,12 @@ export interface DecisionContext extends Moment, BeginContext {
   readonly run: RunFacts;
   readonly payloadLimits: ResultLimits;
   readonly retryOf?: QueueRetry;
-  /** True when kept failures take much room: of further ones only type and message are kept. Default false. */
+  /**
+   * True when the retained failures already take much memory. Further ones then retain only their type and message.
+   * Default false.
+   */
   readonly areFailuresMany?: boolean;
-  /** The cache for the known slots. Absent: all slots are evaluated. */
+  /** The evaluation cache for these slots. If absent, all slots are evaluated. */
   readonly blocks?: Blocks;
 }
 
@@ -45,36 +51,38 @@ export interface Decision {
   /** Changed slots, to be stored together with what follows from them. Only the latest record of each slot. */
   readonly records: readonly Recorded[];
   readonly expansions: readonly Expansion[];
-  /** The former bytes of each changed slot. They are what is stored until the store acknowledges the decision. */
+  /**
+   * The previous bytes of each changed slot, which remain the stored value until the store acknowledges the decision.
+   */
   readonly before: ReadonlyMap<number, Uint8Array>;
   /** Changed slots that were in flight and no longer are. */
   readonly landed: readonly number[];
-  /** Slots that the engine ended itself, without an answer from a worker: their message was taken back or is lost. */
+  /** Slots that the engine ended itself, without a result from a worker: their message was withdrawn or is lost. */
   readonly unanswered: ReadonlySet<number>;
-  /** What follows. `evaluation.due` has the tasks to publish. */
+  /** The evaluation of the new state. `evaluation.due` has the tasks to publish. */
   readonly evaluation: Evaluation;
-  /** Slots of tasks that have to run again first, because what follows needs their results and these are lost. */
+  /** Slots of tasks that must run again first, because later steps need their results and these are lost. */
   readonly runAgain: ReadonlySet<number>;
-  /** Texts that have to be fetched from the store first, because what follows needs them. */
+  /** Results that must be fetched from the store first, because later steps need them. */
   readonly fetch: readonly LeftTexts[];
-  /** Observations that can be judged only when those texts are here. The next decision has to get them again. */
+  /** Observations that cannot be applied until those results are fetched. Pass them to the next decision again. */
   readonly deferred: readonly Observation[];
-  /** Not everything was evaluated: decide again. */
+  /** True if the evaluation is incomplete, so the caller must decide again. */
   readonly hasMore: boolean;
 }
 
-/** About the most records and expansions of one decision. Further ones follow in the next. */
+/** Soft limit on the records and expansions of one decision. The rest follows in the next one. */
 const mostRecords = 2_000;
 
 /**
  * Applies observations to the state of a run, and finds what follows. Level-triggered: `due` depends on the state
- * alone, so a task that a crash kept from being published is due again.
+ * alone, so a task that was not published because of a crash is due again.
  */
 export function decide(plan: Plan, known: RunState, seen: readonly Observation[], context: DecisionContext): Decision {
   return decideHere(plan, { ...known, slots: known.slots.slice() }, seen, context);
 }
 
-/** Like `decide`, but writes into the caller's own array of slots, unless that has to grow because maps begin. */
+/** Like `decide`, but mutates the caller's array of slots, unless that has to grow because maps are expanded. */
 export function decideHere(
   plan: Plan,
   known: RunState,
@@ -95,7 +103,10 @@ export function decideHere(
   }
 }
 
-/** Records the elements that give up, and returns whether there are any. Nothing else of such an evaluation may be used. */
+/**
+ * Records the elements that abort, and returns whether there are any. If so, the rest of the evaluation is stale and
+ * must not be used.
+ */
 function giveUp(draft: Draft, plan: Plan, evaluation: Evaluation, nowTicks: number): boolean {
   if (plan.hasFailureBounds !== true) return stopOverflows(draft, plan, evaluation, nowTicks);
   const changes = evaluation.changes.filter((change) => change.to === 'GivenUp');
@@ -129,19 +140,19 @@ function decisionOf(draft: Draft, evaluation: Evaluation, hasMore: boolean): Dec
   return { state, ...found, evaluation, runAgain, fetch, deferred, hasMore };
 }
 
-/** A decision in the making. Nobody else reads its state before the call returns. */
+/** A decision under construction. Nobody else reads its state before the call returns. */
 interface Draft {
   state: RunState;
   readonly records: Map<number, Recorded>;
   readonly before: Map<number, Uint8Array>;
   readonly expansions: Expansion[];
-  /** What is missing for maps that cannot begin yet. */
+  /** The inputs that are missing for maps that cannot be expanded yet. */
   lacking: readonly Lack[];
   readonly deferred: { readonly seen: Observation; readonly fetch: LeftTexts }[];
-  /** Recorded slots that were in flight before. */
+  /** Changed slots that were in flight before. */
   readonly inFlight: number[];
   readonly unanswered: Set<number>;
-  /** Lists that these observations may have made too long, by slot. */
+  /** Result lists that these observations may have made too long, by slot. */
   readonly longLists: Map<number, LongList>;
   readonly blocks: Blocks | undefined;
 }
@@ -185,7 +196,7 @@ function writeSeen(
   for (const passedOver of clearedByTask(plan, draft.state, seen, record)) write(draft, passedOver);
 }
 
-/** The texts kept so far, and those of the new records. */
+/** Overlays the texts of the new records on the texts retained so far. */
 function keptWith(kept: Kept, records: ReadonlyMap<number, Recorded>): Kept {
   return { get: (slot): KeptText | undefined => records.get(slot)?.keep ?? kept.get(slot) };
 }
@@ -210,7 +221,7 @@ function recordOfChange(state: RunState, change: Exclude<Change, { to: 'GivenUp'
   return { at: change.at, slot, keep: encodeFailure(engineFailure('ConditionFailed', change.error)) };
 }
 
-/** Begins the maps in these slots. Returns whether any of them began or failed. */
+/** Expands the maps in these slots. Returns whether any of them was expanded or failed. */
 function expand(draft: Draft, plan: Plan, slots: readonly number[], context: BeginContext): boolean {
   if (slots.length === 0) return false;
   const { maps, expansions, failed, lacks } = beginMaps(plan, draft.state, slots, context);

@@ -1,3 +1,5 @@
+// Builds the failure with which a group, chord or map aborts when more of its members have failed than `maxFailures`
+// allows.
 import { cutText } from '#core/base/cut-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { maxFailuresOf } from '#core/canvas/counted-members.ts';
@@ -16,7 +18,10 @@ import { slotOf } from '../state/layout.ts';
 
 type View = Pick<RunView, 'plan' | 'state' | 'evaluation'>;
 
-/** The record by which an element gives up. Its failure quotes that of the first member that failed. */
+/**
+ * Returns the record for the slot of the aborting element. Its message quotes the error of the first member that
+ * failed.
+ */
 export function givenUpRecord(view: View, excess: Excess, nowTicks: number): Recorded {
   const { plan, state } = view;
   const step = stepAt(plan, excess.step);

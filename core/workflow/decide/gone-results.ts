@@ -3,8 +3,9 @@ import { readError } from '../state/failure.ts';
 import type { Observation } from './observation.ts';
 
 /**
- * If a worker did not find the results that a list by reference names, Redis has lost them, and the task has not run. Then
- * this returns the observation by which it counts as lost, so that it is sent again once they are back.
+ * Detects a task that failed only because its worker could not load a list of results that was passed by reference.
+ * Redis has lost those results, and the task has not run. Returns a `Lost` observation for it, so that it is sent again
+ * once the results are recomputed, and undefined for anything else.
  */
 export function lostWithResults(seen: Observation): Observation | undefined {
   if (seen.seen !== 'Failed' || !seen.failure.exc.includes(goneResults)) return undefined;

@@ -1,3 +1,5 @@
+// Evaluates the CEL `when` conditions of a run's elements against the results and states of the steps that ended before
+// them.
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { conditionHolds } from '#core/expressions/condition.ts';
@@ -12,14 +14,14 @@ import type { RunState } from '../state/run-state.ts';
 import { failureOfValue } from '../values/value-failure.ts';
 import { inputOf, valueOf } from '../values/value.ts';
 
-/** What a condition may know of the run itself. */
+/** The fields of the run that a condition can read. */
 export interface RunFacts {
   readonly name: string;
   readonly namespace: string;
   readonly uid: string;
 }
 
-/** Evaluates the conditions of a plan's elements, which may read what has ended before them. */
+/** Returns the condition evaluator for the current state of a run. */
 export function judgeOf(plan: Plan, state: RunState, run: RunFacts): Judge {
   return (step, member, states): Judgement => {
     const { when } = step;
@@ -51,8 +53,8 @@ export function judgeOf(plan: Plan, state: RunState, run: RunFacts): Judge {
 }
 
 /**
- * Stands for a long value in the store of the run, or in the one for large values. Conditions refuse this length
- * unread, so the value is not fetched.
+ * A placeholder for a long value that is still in the run's store or in the value store. Conditions reject a value of
+ * this length without reading it, so it need not be fetched.
  */
 const tooLong = ' '.repeat(limits.conditionValueBytes + 1) as JsonText;
 

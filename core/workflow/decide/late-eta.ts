@@ -1,3 +1,5 @@
+// Rejects a plan with an `eta` that is too far in the future. A run's clock ends after 497 days, so a task with a later
+// `eta` would become due at that point, which is too early.
 import { isoOf } from '#core/base/iso-date.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { maxTicks, tickMs } from '../state/slots.ts';
@@ -5,10 +7,7 @@ import { maxTicks, tickMs } from '../state/slots.ts';
 const mostMs = maxTicks * tickMs;
 const mostDays = Math.floor(mostMs / 86_400_000);
 
-/**
- * An error text for an `eta` that a run cannot wait for; undefined if there is none. A run's clock ends after 497 days,
- * so a task with a later `eta` would be due at that time, which is too early.
- */
+/** Returns the error message for the first such `eta`, or undefined if there is none. */
 export function lateEta({ steps }: Plan, createdAtMs: number): string | undefined {
   for (const step of steps) {
     if (step.kind !== 'Task' || step.etaMs === undefined || step.etaMs - createdAtMs <= mostMs) continue;

@@ -1,43 +1,51 @@
-/** The worker that had a message last, as far as known. */
+// Decides what happened to a task whose message has disappeared from the broker without a result: it was lost with its
+// worker, it ended without storing a result, or an unresponsive worker may still be running it.
+
+/** The last worker known to have held a message. */
 export interface Holder {
   readonly nodename: string;
-  /** When it had the message. Another process may have the same nodename later. */
+  /** When it held the message. Another process may have the same nodename later. */
   readonly atMs: number;
 }
 
-/** A message that is in no queue, is not among the unacknowledged ones, and is with no worker that answered. */
+/** A message that is in no queue, is not in flight, and is held by no worker that replied. */
 export interface UnheldMessage {
   readonly holder: Holder | undefined;
-  /** The last moment before any worker can have begun it: its run began, it was sent, or it was seen waiting. */
+  /**
+   * The latest time at which the task was certainly not started: when its run began, it was sent, or it was seen
+   * waiting.
+   */
   readonly notStartedAtMs: number;
   /** Whether an earlier attempt of the task was lost. */
   readonly wasLost: boolean;
 }
 
-/** All workers of the broker. Complete, because all of them have answered. */
+/** All workers of the broker. The list is complete, because all of them have replied. */
 export interface Workers {
   /** When their processes started, by nodename. */
   readonly startedAtMs: ReadonlyMap<string, number>;
-  /** Workers that sent a shutdown notice, and when. They finish what they run, but answer no questions. */
+  /**
+   * Workers that sent a shutdown notice, and when. They finish their running tasks, but no longer reply to requests.
+   */
   readonly leftAtMs: ReadonlyMap<string, number>;
   /**
-   * Shutdown notices from before this moment may have been missed, so their senders may still run tasks. Undefined when
-   * no such worker can be left.
+   * Shutdown notices from before this time may have been missed, so their senders may still be running tasks. Undefined
+   * when no such worker can remain.
    */
   readonly unheardUntilMs: number | undefined;
-  /** Since when all workers have been the same processes. */
+  /** Since when the set of worker processes has been unchanged. */
   readonly sameSinceMs: number;
 }
 
 /**
- * What became of a missing message.
+ * What happened to a missing message.
  *
- * `Lost`: its holder is gone, or nobody knows who held it. The task may run again.
+ * `Lost`: its holder is dead, or nobody knows who held it. The task may run again.
  *
- * `NoResult`: its holder is alive, no longer has it, and stored nothing. The same holds for an unknown holder if an
+ * `NoResult`: its holder is alive, no longer has it, and stored nothing. The same applies to an unknown holder if an
  * earlier attempt was lost too, and all workers that could have held the message are alive.
  *
- * `Unknown`: a worker that does not answer may still have it.
+ * `Unknown`: a worker that does not reply may still have it.
  */
 export type Fate = 'Unknown' | 'Lost' | 'NoResult';
 

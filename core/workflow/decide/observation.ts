@@ -1,20 +1,28 @@
+// The input of the workflow engine: what the operator has learned about a task from its stored result or from an
+// attempt event. `decide.ts` applies observations to the state of a run.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Clearable } from '#core/celery/stand-ins.ts';
 import type { Failure } from '../state/failure.ts';
 
-/** Something seen about one attempt of one member of a step. Any may be missed, repeated, late or out of order. */
+/** One fact about one attempt of one member of a step. Observations may be missed, duplicated, late or out of order. */
 export type Observation = {
   readonly step: number;
   readonly member: number;
   readonly attempt: number;
-  /** The nodename of the worker that has or had it, if known. */
+  /** The nodename of the worker that runs or ran the attempt, if known. */
   readonly worker?: string;
 } & (
   | { readonly seen: 'Started' }
   | { readonly seen: 'Retrying' }
-  /** A custom state, which the task set with Celery's `update_state`. The state is shown, never recorded. */
+  /**
+   * A custom state, which the task set with Celery's `update_state`. It is shown in status, but never stored in the
+   * run.
+   */
   | { readonly seen: 'Reported'; readonly report: Report }
-  /** `cleared`: what the task cleared of its request. `added`: the list of the values that it added to its chord. */
+  /**
+   * `cleared`: the parts of its request that the task cleared. `added`: the list of the values that it added to its
+   * chord.
+   */
   | {
       readonly seen: 'Succeeded';
       readonly result: JsonText;
@@ -24,7 +32,7 @@ export type Observation = {
       readonly isHit?: true;
       readonly isOfOtherImage?: boolean;
     }
-  /** It succeeded, but its result is longer than a run keeps and was not fetched. */
+  /** The task succeeded, but its result exceeds the size that a run retains, and was not fetched. */
   | { readonly seen: 'TooLarge'; readonly bytes: number }
   | { readonly seen: 'Failed'; readonly failure: Failure }
   | { readonly seen: 'Revoked'; readonly failure: Failure }
@@ -47,5 +55,5 @@ export interface AttemptReport extends Report {
 /** The last reports of running tasks, by slot. A report of an earlier attempt says nothing about a later one. */
 export type Reports = ReadonlyMap<number, AttemptReport>;
 
-/** For tasks that are tried again, by slot: the number of the attempt that failed last, and its error. */
+/** For tasks that are being retried, by slot: the number of the attempt that failed last, and its error. */
 export type LastErrors = ReadonlyMap<number, { readonly attempt: number; readonly failure: Failure }>;

@@ -1,3 +1,5 @@
+// Translates an entry of Celery's result backend into an observation for the engine. The run, step and attempt are
+// decoded from the task id.
 import { defined } from '#core/base/defined.ts';
 import { entries } from '#core/base/json-span.ts';
 import { decodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
@@ -10,19 +12,19 @@ import { decodeString } from '#core/celery/signature.ts';
 import { cutFailure, engineFailure, type Failure } from '../state/failure.ts';
 import type { Observation, Report } from './observation.ts';
 
-/** What a stored result says, and the run and round to which its id belongs. */
+/** An observation, with the run and round to which its task id belongs. */
 export interface ObservedResult {
   readonly run48: string;
   readonly round: number;
   readonly observation: Observation;
 }
 
-/** Exceptions by which Celery says that a task was lost with its process (billiard/exceptions.py, 4.3). */
+/** The exceptions with which Celery reports that a task's process died (billiard/exceptions.py, 4.3). */
 export const lostWith: ReadonlySet<string> = new Set(['WorkerLostError', 'Terminated']);
 
 /**
- * What a stored result says about a step. Undefined for ids that are not ours, for carriers, and for states that change
- * nothing. If a result is longer than a run keeps, only its length is taken. Failures are cut to what is kept.
+ * Returns undefined for ids that the engine did not encode, for carriers, and for states that change nothing. Of a
+ * result that exceeds `resultBytes`, only the length is taken. Failures are truncated to the size that a run retains.
  */
 export function observeResult(
   id: string,
@@ -35,7 +37,7 @@ export function observeResult(
   return observation === undefined ? undefined : { run48: fields.run48, round: fields.round, observation };
 }
 
-/** What follows from a stored result that can never be read: the task fails. It did run, so it does not run again. */
+/** Turns a stored result that can never be decoded into a failure. The task did run, so it does not run again. */
 export function observeUnreadable(id: string, why: string): ObservedResult | undefined {
   const fields = decodeTaskId(id);
   if (fields?.kind !== 'Message') return undefined;
@@ -44,7 +46,10 @@ export function observeUnreadable(id: string, why: string): ObservedResult | und
   return { run48, round, observation: { step, member, attempt, seen: 'Failed', failure } };
 }
 
-/** Our own workers store a note when a task leaves no result. The task then fails with `NoResult`. */
+/**
+ * Arpeggio's own workers store a marker (id kind `Note`) when a task leaves no result. The task then fails with
+ * `NoResult`.
+ */
 function withoutResult({ step, member, attempt }: TaskIdFields): Observation {
   const failure = engineFailure('NoResult', 'the task raised Ignore, and so it stored no result');
   return { step, member, attempt, seen: 'Failed', failure };
@@ -87,7 +92,7 @@ function successOf({ resultText, isReference, cleared, addedText }: StoredResult
 /** The names of custom states that status can show. Other states are ignored. */
 const customState = /^[A-Z][A-Za-z_]{0,63}$/;
 
-/** Takes only the progress, by the names in Celery's documentation: `current` or `done`, and `total`. */
+/** Extracts only the progress, by the names in Celery's documentation: `current` or `done`, and `total`. */
 function reportOf({ status, resultText }: StoredResult): Report {
   const fields = resultText.length > mostReportCharacters ? undefined : entries(resultText);
   const done = countOf(fields?.get('current') ?? fields?.get('done'));
@@ -117,8 +122,8 @@ const cannotReadLists =
   'it gets a list that is too long for a message, or uses stream or binary, and its worker cannot read such values; serve its queue with a WorkerPool whose image is of Arpeggio 0.4.0 or later';
 
 /**
- * The worker that stored a result. With `STARTED` every worker gives its name. Otherwise our workers do so for
- * everything but a success, and Celery's only with `result_extended`.
+ * Returns the worker that stored a result. With `STARTED`, every worker includes its name. Otherwise Arpeggio's workers
+ * do so for everything but a success, and Celery's only with `result_extended`.
  */
 export function workerOf({ status, worker, resultText }: StoredResult): string | undefined {
   return status === 'STARTED' ? (worker ?? decodeString(entries(resultText)?.get('hostname'))) : worker;

@@ -1,3 +1,5 @@
+// Translates a worker's attempt event into an observation for the engine. These events reveal what the result backend
+// does not: that a task has started, or that it ended without storing a result.
 import type { AttemptNote, AttemptState } from '#core/attempts/attempt-note.ts';
 import { stringifyJson, nullText } from '#core/base/json-text.ts';
 import { engineFailure, type Failure } from '../state/failure.ts';
@@ -12,17 +14,20 @@ const withoutResult: Partial<Record<AttemptState, string>> = {
   Unstored: 'the task has ended, and its worker stores no result for it (ignore_result or task_ignore_result)',
 };
 
-/** Whether the attempt goes on, whatever queues and other workers say: its holder runs it, or has replaced it. */
+/**
+ * Whether the attempt is still active, whatever queues and other workers say: its worker runs it, or has replaced the
+ * task.
+ */
 export function goesOn(note: AttemptNote | undefined): boolean {
   return note?.attempt === 'Begun' || note?.attempt === 'Replaced';
 }
 
-/** Whether the attempt is over although it may have no result. If it has one, that counts instead of the note. */
+/** Whether the attempt is over although it may have no result. If it has one, that takes precedence over the event. */
 export function endsStep(note: AttemptNote | undefined): boolean {
   return note !== undefined && (note.attempt === 'Stopped' || note.attempt in withoutResult);
 }
 
-/** What the note of a worker says about a step. Undefined where a result says more. */
+/** Returns the observation for an attempt event, or undefined where the stored result says more. */
 export function observeNote({ step, member, attempt }: At, note: AttemptNote): Observation | undefined {
   const at = { step, member, attempt, worker: note.worker };
   if (goesOn(note)) return { ...at, seen: 'Started' };
@@ -34,7 +39,7 @@ export function observeNote({ step, member, attempt }: At, note: AttemptNote): O
   return { ...at, seen: 'Failed', failure: engineFailure('NoResult', why, error) };
 }
 
-/** As Celery stores it. */
+/** Builds the failure of a revoked task, as Celery stores it. */
 function revocationOf({ error = 'revoked', worker }: AttemptNote): Failure {
   const exc = { exc_type: 'TaskRevokedError', exc_message: [error], exc_module: 'celery.exceptions' };
   return { exc: stringifyJson(exc), traceback: nullText, worker };

@@ -1,3 +1,5 @@
+// Aborts a group or map early once its collected results are too large for the step that will receive them. The run
+// would fail at that step anyway, so the remaining members need not run. This applies only without a value store.
 import { wayToRaise, wayToStore } from '#core/base/payload-limits.ts';
 import { certainJoinsOf } from '#core/canvas/certain-joins.ts';
 import { roomOf, type PlannedJoin } from '#core/canvas/joins.ts';
@@ -15,7 +17,7 @@ import { slotCount, slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
 
-/** A list that may have become too long. `at` is its slot. */
+/** A result list that may have become too long. `at` is its slot. */
 export interface LongList {
   readonly join: PlannedJoin;
   readonly member: number;
@@ -23,16 +25,16 @@ export interface LongList {
 }
 
 /**
- * The lengths of lists so far, by their slots. Kept as long as the run's `items`. A decision that is made twice counts
- * twice, so these only say when to add up the kept texts.
+ * The running length of each list, by slot. Retained as long as the run's `items`. A decision that is repeated counts
+ * twice, so these estimates only say when to compute the exact length.
  */
 const tallies = new WeakMap<RunState['items'], Map<number, number>>();
 
-/** Counts a new record. Without a value store, returns its list if that may be too long now. */
+/** Adds a new result to the length of its list, and returns the list if it may be too long now. */
 export function longListBy(plan: Plan, state: RunState, { at: own, slot, keep }: Recorded): LongList | undefined {
   if (state.hasValueStore === true || slot.state !== 'Succeeded' || keep === undefined) return undefined;
   const length = keep.length + ', '.length;
-  // Most runs have no result so long that a list of its like would be too long, and are spared the rest.
+  // Fast path: in most runs, the list would fit even if every slot had a result of this length.
   if (!tallies.has(state.items) && length * slotCount(plan, state.maps) <= listLimitOf(state)) return undefined;
   const { step, member } = placeOfSlot(state.maps, own);
   const join = certainJoinsOf(plan).get(step);
@@ -67,7 +69,7 @@ function lengthOf(plan: Plan, state: RunState, join: PlannedJoin, { step, member
   const isPart = certainJoinsOf(plan).get(step) === join && slotStateAt(state.slots, at) === 'Succeeded';
   const kept = isPart ? state.kept.get(at) : undefined;
   if (kept === undefined) return 0;
-  // The list of a batch loses its brackets, and gains as much for the comma.
+  // The list of a batch loses its two brackets, and gains two characters for the separator.
   const parent = stepAt(plan, stepAt(plan, step).parent);
   return (
     (typeof kept === 'number' ? kept : kept.length) + (parent.kind === 'Map' && parent.chunk !== undefined ? 0 : 2)
@@ -77,8 +79,8 @@ function lengthOf(plan: Plan, state: RunState, join: PlannedJoin, { step, member
 type View = Pick<RunView, 'plan' | 'state' | 'evaluation'>;
 
 /**
- * The record by which a list gives up that is too long for the step that takes it. Undefined if it still fits, and if
- * nothing is left to stop: then that step fails.
+ * Returns the record that aborts a list which is too long for the step that receives it. Returns undefined if it still
+ * fits, or if no member is left to stop, in which case that step fails.
  */
 export function overflowRecord(view: View, { join, member, at }: LongList, nowTicks: number): Recorded | undefined {
   const { plan, state } = view;

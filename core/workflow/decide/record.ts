@@ -1,3 +1,5 @@
+// The state machine of one task in a run: turns an observation (started, succeeded, failed, revoked, lost) into the new
+// value of the task's state slot. It applies the retry policy, and ignores observations that are duplicated or stale.
 import { backoffMs } from '#core/base/backoff.ts';
 import { chanceOf } from '#core/base/chance.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -19,19 +21,20 @@ import { withAdded } from '../values/added-members.ts';
 import { deadlyFailure, escalatesAfterDeath, isTriedAgain } from './tried-again.ts';
 import { hasEnded, isInFlight, readSlot, ticksAfter, type Moment, type Slot, type SlotState } from '../state/slots.ts';
 
-/** The retry policy of the queue that an attempt went to. */
+/** Returns the default retry policy of the queue that an attempt was sent to. */
 export type QueueRetry = (step: TaskStep, slot: Slot) => RetryPolicy | undefined;
 
 export interface RecordContext extends Moment {
-  /** The run's id. Backoff times are spread by it. */
+  /** The run's id, which seeds the jitter of backoff times. */
   readonly run48: string;
   readonly payloadLimits: ResultLimits;
   readonly retryOf?: QueueRetry;
 }
 
 /**
- * The change that an observation makes; undefined if it makes none. The first recorded outcome stands. Success counts
- * from any attempt, whatever state the step is in. Failure counts only from the newest attempt.
+ * Returns the slot change that an observation causes, or undefined if there is none. The first recorded outcome is
+ * final. A success counts from any attempt, whatever state the step is in. A failure counts only from the newest
+ * attempt.
  */
 export function recordOf(
   plan: Plan,
@@ -44,7 +47,7 @@ export function recordOf(
   if (step?.kind !== 'Task' || at === undefined) return undefined;
   const slot = readSlot(state.slots, at);
   const mayTryAgain = !isCalledOff(plan, state, seen);
-  // A task that was not in flight when it was called off stays so. An older attempt cannot change that.
+  // A task that was not in flight when it was cancelled stays cancelled. An older attempt cannot change that.
   if (!counts(slot, seen) || !(mayTryAgain || isInFlight(slot.state))) return undefined;
   const outcome = outcomeOf({ plan, step, slot, at, mayTryAgain }, seen, context);
   if (outcome === undefined) return undefined;
@@ -72,7 +75,7 @@ interface Attempt {
   readonly step: TaskStep;
   readonly slot: Slot;
   readonly at: number;
-  /** False once the task is called off. */
+  /** False once the run is cancelled, or an enclosing element has aborted. */
   readonly mayTryAgain: boolean;
 }
 
@@ -84,7 +87,7 @@ function outcomeOf(attempt: Attempt, seen: Observation, context: RecordContext):
     case 'Reported':
       return slot.state === 'Published' ? { state: 'Running' } : undefined;
     case 'Started':
-      // Reported each time a worker begins the task, so a repeated run gets its full `timeLimit`.
+      // Reported each time a worker starts the task, so a redelivered task gets its full `timeLimit`.
       return { state: 'Running' };
     case 'Retrying':
       return retrying(slot);
@@ -101,7 +104,10 @@ function outcomeOf(attempt: Attempt, seen: Observation, context: RecordContext):
   }
 }
 
-/** A cancel stops the tasks of a replacement. If they were the members of a chord, Celery then fails its body. */
+/**
+ * Whether a failure is only the effect of a cancel. A cancel revokes the tasks of a replacement, and if they were the
+ * members of a chord, Celery then fails its body.
+ */
 function wasStoppedInChord({ mayTryAgain }: Attempt, failure: Failure): boolean {
   if (mayTryAgain) return false;
   const { type, message } = readError(failure.exc);
@@ -112,7 +118,7 @@ function retrying({ state }: Slot): Outcome | undefined {
   return state === 'Retrying' ? undefined : { state: 'Retrying' };
 }
 
-/** The value of a task that ended its chain is that of the chain, whatever the next step would have asked for. */
+/** The result of a task that ended its chain early is always retained, because it becomes the result of the chain. */
 function succeeded(
   attempt: Attempt,
   { result: own, added, cleared }: Extract<Observation, { seen: 'Succeeded' }>,
@@ -143,7 +149,10 @@ function revoked({ step, mayTryAgain }: Attempt, failure: Failure): Outcome {
   return ended(step, 'Failed', engineFailure('Expired', `${step.path}: no worker began it before it expired`));
 }
 
-/** `Revoked` is for a task that was called off: it becomes `Cancelled`, whatever its `onFailure` says. */
+/**
+ * Builds a final outcome. `Revoked` is for a task that the engine cancelled: it becomes `Cancelled`, whatever its
+ * `onFailure` says.
+ */
 function ended(step: TaskStep, state: 'Failed' | 'Cancelled' | 'Lost' | 'Revoked', failure: Failure): Outcome {
   const keep = encodeFailure(failure);
   if (state === 'Revoked') return { state: 'Cancelled', keep };
@@ -151,9 +160,9 @@ function ended(step: TaskStep, state: 'Failed' | 'Cancelled' | 'Lost' | 'Revoked
 }
 
 /**
- * Once a carried errback was called, Celery stores a ChordError under its id (celery/app/builtins.py, 5.7.0). That
- * means that the errback succeeded. If an errback answers although its slot says that it was not sent, Redis lost the
- * record of its message, and with it the flag `carried`.
+ * After it has called an errback in a carrier, Celery stores a ChordError under its id (celery/app/builtins.py, 5.7.0).
+ * That means that the errback succeeded. If an errback has a result although its slot says that it was not sent, Redis
+ * lost the record of its message, and with it the flag `carried`.
  */
 function failedOrCarried(attempt: Attempt, failure: Failure, context: RecordContext): Outcome {
   if (wasStoppedInChord(attempt, failure)) return revoked(attempt, failure);
@@ -163,7 +172,7 @@ function failedOrCarried(attempt: Attempt, failure: Failure, context: RecordCont
   return retried(attempt, failure, context) ?? ended(step, 'Failed', failure);
 }
 
-/** The next attempt, if the task may be tried again. Lost attempts do not count as retries. */
+/** Schedules the next attempt, if the task may be retried. Lost attempts do not count as retries. */
 function retried(
   { step, slot, at, mayTryAgain }: Attempt,
   failure: Failure,
@@ -180,21 +189,21 @@ function retried(
   return { state: 'Scheduled', attempt: slot.attempt + 1, carried: false, atTicks: ticksAfter(context, waitMs) };
 }
 
-/** The failure of a task whose `retry.when` cannot be evaluated. It names that error and the task's own. */
+/** Builds the failure of a task whose `retry.when` cannot be evaluated. It names that error and the task's own. */
 function unjudged({ path }: TaskStep, failure: Failure, why: string): Failure {
   const { type, message } = readFailure(failure);
   return engineFailure('ConditionFailed', `${path}: retry.when: ${why}`, `; the task failed with ${type}: ${message}`);
 }
 
 /**
- * The attempt in the queue of `escalateTo`, if the task's process was killed: it probably needed more memory than there
- * was. The worker itself lives on, so nobody else counts this death.
+ * Schedules an attempt in the `escalateTo` queue if the task's process was killed, which probably means that it ran out
+ * of memory. The worker itself survives, so nothing else counts this death.
  */
 function escalated(attempt: Attempt, failure: Failure, context: RecordContext): Outcome | undefined {
   const { step, slot } = attempt;
   const tries = { attempt: slot.attempt, retries: slot.attempt - slot.lost };
   const { message } = readError(failure.exc);
-  // A task that `onLost` has ended may name the signal of a whole worker.
+  // The error of a task that `onLost` has ended may name the signal that killed the whole worker.
   const wasKilled = message.includes('SIGKILL') && !message.includes('retry.onLost is Fail');
   return wasKilled && escalatesAfterDeath(step.retry, tries) ? retried(attempt, deadlyFailure, context) : undefined;
 }

@@ -1,11 +1,12 @@
+// Computes the size limit for the result of one step. A task with a larger result fails with ResultTooLarge.
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 
 export type ResultLimits = Pick<PayloadLimits, 'resultBytes'> & Partial<Pick<PayloadLimits, 'listBytes'>>;
 
 /**
- * The longest result that a run keeps of a step. A batch returns a result for each item, as one list. Celery has no limit,
- * so a task of a sent canvas may return all that one message carries.
+ * A batch gets a higher limit, because it returns the results of all its items as one list. Celery has no limit, so a
+ * task of a sent canvas may return as much as one message can carry.
  */
 export function resultLimitOf(
   { steps, sent }: Plan,

@@ -1,41 +1,43 @@
-/**
- * The window limits how many unclaimed messages of workflows a queue may have. It is small, so that most tasks wait in
- * the engine. There they can be cancelled at no cost, are ordered by priority, and runs take turns.
- */
+// The arithmetic of backpressure: how many messages of Workflows may wait unclaimed in a queue, and how that capacity
+// is divided fairly among runs. The limit is small, so that most due tasks are held in the engine. There they can be
+// cancelled at no cost, ordered by priority, and sent round-robin.
 
-/** What is known of one queue. */
+/** The current load of one queue. */
 export interface WindowFacts {
   /** The capacity of live workers: how many tasks they run at once. Undefined while no worker is known. */
   readonly slots: number | undefined;
-  /** Published messages of ours whose end is not known. */
+  /** Messages that the engine has published and whose end is not known yet. */
   readonly inFlight: number;
-  /** Tasks of ours that ended within the last 100 ms. Workers that are so fast need as many waiting messages. */
+  /** The engine's tasks that ended within the last 100 ms. Workers that are this fast need as many waiting messages. */
   readonly endedLately: number;
-  /** The most messages of ours that can still be waiting, according to the broker. Undefined if it was not asked. */
+  /**
+   * An upper bound on the engine's messages that are still waiting, according to the broker. Undefined if it was not
+   * queried.
+   */
   readonly mostWaiting?: number | undefined;
 }
 
-/** How many messages may wait: this many for each task that the workers can run at once, and this many in addition. */
+/** The limit is `messagesPerSlot` for each worker slot, plus `extraMessages`. */
 const messagesPerSlot = 2;
 const messagesBeside = 16;
-/** How many messages may wait while no worker is known, so that the first worker has something to do at once. */
+/** The limit while no worker is known, so that the first worker has something to do at once. */
 const messagesUnserved = 64;
 
-/** How many messages of a queue may be unclaimed at one time. */
+/** Returns the maximum number of unclaimed messages in a queue. */
 export function allowedUnclaimed({ slots = 0, endedLately }: WindowFacts): number {
   const usual = slots === 0 ? messagesUnserved : messagesPerSlot * slots + messagesBeside;
   return Math.max(usual, endedLately);
 }
 
 /**
- * Estimates how many messages of a queue are unclaimed. A worker with free capacity claims at once, so messages in
- * flight fill the capacity first. If the broker has fewer waiting than that, workers that are not known claim too.
+ * Estimates how many messages of a queue are unclaimed. A worker with a free slot claims at once, so published messages
+ * fill the slots first. If the broker has fewer waiting than that implies, unknown workers are claiming too.
  */
 export function unclaimedOf({ slots = 0, inFlight, mostWaiting = Infinity }: WindowFacts): number {
   return Math.min(inFlight - Math.min(inFlight, slots), mostWaiting);
 }
 
-/** How many more may be published now. Below 0 if more is published than allowed. */
+/** Returns how many more messages may be published now. Negative if the limit is exceeded. */
 export function roomOf(facts: WindowFacts): number {
   const { slots = 0, inFlight } = facts;
   const allowed = allowedUnclaimed(facts);
@@ -43,26 +45,34 @@ export function roomOf(facts: WindowFacts): number {
   return allowed - unclaimedOf(facts) + freeSlots;
 }
 
-/** What is known of a queue with `perKey` or `unique`. */
+/** The current load of a keyed queue (one with `perKey` or `unique`). */
 export interface LinesFacts {
-  /** With `perKey`. Only the lines know the keys, so a task gets its key's turn only after it is sent. */
+  /**
+   * True with `perKey`. Keys are known only in the per-key queues, so a task joins the round-robin only once it is
+   * sent.
+   */
   readonly takesTurns: boolean;
-  /** The parked messages have as many bytes as they may. */
+  /** The parked messages have reached `maxParked`. */
   readonly isFull: boolean;
   /** The messages that are not parked yet. */
   readonly unsorted: number;
-  /** The parked messages without a key that can be read. */
+  /** The parked messages that have no readable key. */
   readonly keyless: number;
 }
 
-/** So many messages of a queue may wait for their keys. Each costs Redis its size, and each sweep looks for it. */
+/**
+ * Maximum number of the engine's messages that may be parked in one queue. Each takes Redis memory, and each sweep
+ * searches for it.
+ */
 export const mostParked = 10_000;
-/** So many are sent before a reading has shown how large they are, and no more than were sent before. */
+/**
+ * Maximum number of messages that are sent before their size has been measured. Also capped by the number sent before.
+ */
 const mostUnsorted = 500;
 
 /**
- * How many more may be published to a queue with lines, by any run. `mostWaiting` of the facts leaves out the messages
- * that wait for their key, so these do not fill the usual window.
+ * Returns how many more messages all runs together may publish to a keyed queue. `waitingUpperBound` excludes the
+ * messages that wait for their key, so these do not count towards the normal backpressure limit.
  */
 export function roomInLines(facts: WindowFacts, { takesTurns, isFull, unsorted }: LinesFacts): number {
   if (isFull) return 0;
@@ -70,22 +80,22 @@ export function roomInLines(facts: WindowFacts, { takesTurns, isFull, unsorted }
   return Math.min(room, mostParked + (facts.slots ?? 0) - facts.inFlight);
 }
 
-/** Somebody who wants places. */
+/** One party's demand for publishing capacity. */
 export interface Claim {
-  /** What it has already: messages that wait or run, and places that it was given. */
+  /** What it already has: messages that are waiting or running, and capacity that it was granted. */
   readonly held: number;
   readonly wanted: number;
 }
 
 /**
- * Divides places among claims, in the order of their turns. Who holds least comes first, until all hold the same. So
- * nobody occupies all workers with long tasks while others wait. What one does not need goes to the others, and a
- * remainder to those whose turn comes first. No place is left over while anybody wants one.
+ * Divides `capacity` among the demands by max-min fairness: the party that holds the least is served first, until all
+ * hold the same. So nobody occupies all workers with long tasks while others wait. What one does not need goes to the
+ * others, and a remainder to those that come first in the list. No capacity is left over while anybody wants it.
  */
 export function shareFairly(places: number, claims: readonly Claim[]): readonly number[] {
   const shareAt = (level: number, { held, wanted }: Claim): number => Math.min(wanted, Math.max(0, level - held));
   const sumAt = (level: number): number => claims.reduce((sum, claim) => sum + shareAt(level, claim), 0);
-  // The highest level to which the places lift everybody.
+  // Binary search for the highest level to which the capacity can raise everybody.
   let [level, tooHigh] = [0, Math.max(0, ...claims.map(({ held }) => held)) + places + 1];
   while (tooHigh - level > 1) {
     const middle = Math.floor((level + tooHigh) / 2);
@@ -102,16 +112,16 @@ export function shareFairly(places: number, claims: readonly Claim[]): readonly 
 }
 
 /**
- * How many messages of a queue may go ahead of those that wait, at one time. Otherwise each step of a chain would wait
- * behind all that a wide run has sent, and short tasks behind long ones.
+ * Returns how many expedited messages, which go to the front of the queue, a queue may have at one time. Without them,
+ * each step of a chain would wait behind all that a wide run has sent, and short tasks behind long ones.
  */
 export function allowedAhead(slots = 0): number {
   return slots === 0 ? 0 : Math.max(1, Math.floor(slots / 2));
 }
 
 /**
- * How many slots the tasks that went ahead may occupy together, however long they take. Runs with a single task may use
- * another quarter, so that long tasks of wide runs do not keep every chain from going ahead.
+ * Returns how many worker slots the expedited tasks may occupy together, however long they take. Runs with a single
+ * task may use another quarter, so that long tasks of wide runs do not keep every chain from being expedited.
  */
 export function slotsForAhead(slots = 0, isSingle = false): number {
   return Math.max(allowedAhead(slots), isSingle ? Math.floor((slots * 3) / 4) : 0);

@@ -1,3 +1,5 @@
+// Decides whether a failed task is retried under its `retry` policy (`for` and `when`), and whether a task that killed
+// its worker is escalated to another queue.
 import type { RetryPolicy } from '#core/canvas/element.ts';
 import { nullText } from '#core/base/json-text.ts';
 import { celeryException, encodeException } from '#core/celery/exception.ts';
@@ -11,10 +13,10 @@ import { isOfEngine, readFailure, type Failure } from '../state/failure.ts';
 /** Python's base classes for everything that a task may raise. */
 const everything: ReadonlySet<string> = new Set(['Exception', 'BaseException']);
 
-/** Failures of the engine's own types that another attempt may well not meet: workers or the value store were away. */
+/** The engine's own failure types that are transient: workers or the value store were unavailable. */
 const passing: ReadonlySet<string> = new Set<FailureType>(['WaitLimitExceeded', 'ValueNotStored', 'ValueUnavailable']);
 
-/** The failure of a task that killed a worker and is tried again in another queue. */
+/** The failure of a task that killed a worker and is retried in another queue. */
 export const deadlyFailure: Failure = {
   exc: encodeException(celeryException('PoisonMessage', poisonText({ deaths: 1, isTriedElsewhere: true }))),
   traceback: nullText,
@@ -22,15 +24,15 @@ export const deadlyFailure: Failure = {
 
 /** How often a task was tried before the failure in question. */
 export interface Tries {
-  /** Of all attempts, the number of this one. The first is 0. */
+  /** The number of this attempt, counting all attempts from 0. */
   readonly attempt: number;
-  /** Without attempts that were lost. */
+  /** The same count without the attempts that were lost. */
   readonly retries: number;
 }
 
 /**
- * Whether the task goes to the queue of `escalateTo` as soon as a worker has died while it ran it and no other, so that
- * no second worker dies of it. Otherwise it is a matter for the same queue.
+ * Whether a task that was running alone when its worker died goes to the `escalateTo` queue at once, so that it does
+ * not kill a second worker. Otherwise it stays in its queue.
  */
 export function escalatesAfterDeath(retry: RetryPolicy | undefined, tries: Tries): boolean {
   if (retry === undefined || !hasOtherQueue(retry, tries) || retry.maxRetries === 0) return false;
@@ -44,8 +46,8 @@ function hasOtherQueue({ escalateTo }: Pick<RetryPolicy, 'escalateTo'>, { retrie
 
 /**
  * Whether `for` and `when` of a retry policy allow another attempt after this failure. Without `for`, every exception
- * of the task allows one, but of the engine's own failures only those in `passing` do. A task that kills its workers
- * is tried again only where `escalateTo` names other workers for it. The error says why `when` could not be evaluated.
+ * of the task allows one, but of the engine's own failures only the transient ones do. A task that kills its workers is
+ * retried only if `escalateTo` names another queue for it. The error says why `when` could not be evaluated.
  */
 export function isTriedAgain(
   retry: Pick<RetryPolicy, 'for' | 'when' | 'escalateTo'>,

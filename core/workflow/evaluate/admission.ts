@@ -1,12 +1,10 @@
+// Derives whether an element of a run may start from the states of the elements that it depends on.
 import { isDone, isOver, type ElementState } from './element-state.ts';
 
-/**
- * Whether an element may begin. `Closed`: what it needs has not ended. `Open`: it may begin. `Barred`: what it needs
- * failed, so it never will.
- */
+/** `Closed`: its dependencies have not ended. `Open`: it may start. `Barred`: a dependency failed, so it never will. */
 export type Admission = 'Closed' | 'Open' | 'Barred';
 
-/** An element without members is done as soon as it may begin. */
+/** The state of an element without members, which is done as soon as it may start. */
 export function emptyState(admission: Admission): ElementState {
   return admission === 'Open' ? 'Succeeded' : admission === 'Closed' ? 'Waiting' : 'Skipped';
 }
@@ -16,15 +14,15 @@ export function admissionAfter(state: ElementState): Admission {
   return isOver(state) ? 'Barred' : 'Closed';
 }
 
-/** The admission of a member that waits for others. One that is not done and never will be bars it at once. */
+/** The readiness of a member with `dependsOn`. A single dependency that can never be done bars it at once. */
 export function admissionAfterAll(states: readonly ElementState[]): Admission {
   const open = states.filter((state) => !isDone(state));
   return open.length === 0 ? 'Open' : open.some(isOver) ? 'Barred' : 'Closed';
 }
 
 /**
- * Callbacks get the result of an element. An element that was passed over, or failed with `onFailure: Continue`, has
- * none of its own, so its callbacks never run.
+ * The readiness of an element's callbacks, which get its result. An element that was passed over, or failed with
+ * `onFailure: Continue`, has no result of its own, so its callbacks never run.
  */
 export function admissionOfLink(state: ElementState): Admission {
   if (state === 'Succeeded') return 'Open';

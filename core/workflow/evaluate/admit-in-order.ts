@@ -1,3 +1,5 @@
+// Enforces the `maxParallel` of a map while a run is evaluated: only the first members that have not ended may be in
+// progress.
 import type { Admission } from './admission.ts';
 import { addFold, newFold, type Fold } from './element-state.ts';
 
@@ -9,8 +11,9 @@ export interface Items {
 }
 
 /**
- * Evaluates members of which only `places` may be under way: the first ones that have not ended. The others stay closed,
- * so they are not due and count as no demand. Members begin in order, so no member that has begun is ever among those.
+ * Evaluates a range of members with `evaluateRange`, and lets at most `permits` of them be in progress. The others stay
+ * `Closed`, so they are not due and do not count as demand. Members start in order, so one that has started is never
+ * among those.
  */
 export function admitInOrder(items: Items, places: number, look: (items: Items) => Fold): Fold {
   const { end, admission } = items;

@@ -1,49 +1,51 @@
+// Makes the evaluation of wide runs incremental. The parallel members of a group or map are evaluated in blocks, and
+// the result of a block is reused until one of its state slots changes.
 import { hasInnerMaps, holderOf, type ExpandedMaps } from '../state/expanded-map.ts';
 import type { Admission } from './admission.ts';
 import type { DueTasks } from './due-tasks.ts';
 import type { ElementState, Fold } from './element-state.ts';
 import { Stretches } from './stretches.ts';
 
-/** The result of evaluating a block: neighbouring members of one element that run side by side. */
+/** The result of evaluating a block: adjacent members of one element that run in parallel. */
 export interface Block {
   readonly fold: Fold;
-  /** Absent: nothing is due. */
+  /** Absent if nothing is due. */
   readonly due?: DueTasks;
   readonly openHandlers: number;
   readonly admission: Admission;
   readonly isCancelled: boolean;
   readonly givenUp: number | undefined;
   readonly stopping: number;
-  /** How many of its members were allowed to be under way. */
+  /** How many of its members were allowed to be in progress. */
   readonly places: number;
   /** The result is valid from this tick on, and before `nextDueTicks`. */
   readonly sinceTicks: number;
   readonly nextDueTicks: number | undefined;
 }
 
-/** When tasks in a stretch of slots have waited or run for as long as they may. */
+/** When the tasks in a range of slots exceed their limits on waiting or running time. */
 export interface Bounds {
   readonly isCancelled: boolean;
   /** Valid from this tick on, and before `againTicks`. */
   readonly sinceTicks: number;
   readonly againTicks: number;
-  /** The earliest of these limits. Infinity: no task there has one. */
+  /** The earliest of these deadlines, or Infinity if no task in the range has one. */
   readonly nextTicks: number;
 }
 
 const usualMembers = 256;
 
 /**
- * Caches what was computed from stretches of a wide run's slots, for as long as none of these slots changes. The cost
- * of a turn then depends on what changed and what is due, not on the size of the run. Belongs to one array of slots:
- * every write to it must be reported with `touch`.
+ * Caches what was computed from ranges of a run's slots. The cost of a pass then depends on what changed and what is
+ * due, not on the size of the run. An instance belongs to one array of slots, and every write to that array must be
+ * reported with `touch`.
  */
 export class Blocks {
   /** The number of members in a block. */
   readonly members: number;
   readonly evaluated = new Stretches<Block>(this);
   readonly bounds = new Stretches<Bounds>(this);
-  /** By page, the number of the last change there. A page has as many slots as a block has members. */
+  /** The number of the last change in each page. A page has as many slots as a block has members. */
   readonly #touched: number[] = [];
   #changes = 0;
   #states: ElementState[] = [];
@@ -56,7 +58,10 @@ export class Blocks {
     return this.#changes;
   }
 
-  /** Reports that a slot was written, or that its map began. In an inner map that also changes the members around it. */
+  /**
+   * Reports that a slot was written, or that its map was expanded. In an inner map, that also invalidates the enclosing
+   * members.
+   */
   touch(at: number, maps: ExpandedMaps): void {
     this.#changes += 1;
     this.#touched[this.#pageOf(at)] = this.#changes;
@@ -72,8 +77,9 @@ export class Blocks {
   }
 
   /**
-   * The element states of the last evaluation, by slot. The caller writes into this array. It grows when maps begin,
-   * and the caches stay valid. With fewer slots, the array is new and the caches are empty.
+   * Returns the element states of the last evaluation, by slot. The caller writes into this array. It grows when maps
+   * are expanded, and the caches stay valid. If there are fewer slots than before, the array is replaced and the caches
+   * are cleared.
    */
   statesOf(slots: number): ElementState[] {
     if (this.#states.length < slots) this.#states.length = slots;

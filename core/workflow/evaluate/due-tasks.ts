@@ -1,18 +1,24 @@
-/** How many due tasks are listed for each way. Others are only counted, and listed once these have been sent. */
+// Collects the tasks that are ready to be published while a run is evaluated, grouped by routing class (same queue and
+// priority). All are counted, but only the first of each class are listed, so that the list stays short for a wide run.
+
+/** Maximum number of due tasks listed for each routing class. The others are listed once these have been sent. */
 const mostDue = 1_000;
 
-/** Collects due tasks. All are counted, and the first ones of each way are listed by slot. */
+/** The due tasks that one evaluation, or one block of it, has found. */
 export class DueTasks {
-  /** In the order in which they were found. */
+  /** The slots of the listed tasks, in the order in which they were found. */
   readonly slots: number[] = [];
-  /** The way of each slot in `slots`. */
+  /** The routing class of each slot in `slots`. */
   readonly #ways: number[] = [];
   readonly #counts = new Map<number, number>();
-  /** The way that was added last, and its count so far. Kept apart because neighbours mostly go the same way. */
+  /**
+   * The class that was added last, and its count so far. Kept outside the map, because adjacent tasks mostly have the
+   * same class.
+   */
   #way = -1;
   #count = 0;
 
-  /** `way`: see `dueWay`. */
+  /** Adds a due task. `routingClass` comes from `routingClassOf`. */
   add(way: number, slot: number): void {
     if (way !== this.#way) this.#turnTo(way);
     this.#count += 1;
@@ -37,7 +43,7 @@ export class DueTasks {
     }
   }
 
-  /** The number of due tasks, by way. */
+  /** The number of due tasks, by routing class. */
   counts(): ReadonlyMap<number, number> {
     this.#turnTo(-1);
     return this.#counts;

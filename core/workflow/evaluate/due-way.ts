@@ -1,15 +1,16 @@
+// Groups the due tasks of a run into routing classes. Tasks of one class go to the same queue with the same priority,
+// so they can be counted and routed together.
 import type { PlanStep, TaskStep } from '#core/canvas/plan.ts';
 import { retriesAt, type Slots } from '../state/slots.ts';
 
-/** Whether an attempt goes to the queue that its step names for retries. */
+/** Whether an attempt goes to the queue that its step names for retries (`escalateTo`). */
 export function isEscalated({ retry }: TaskStep, retries: number): boolean {
   return retries > 0 && retry?.escalateTo !== undefined;
 }
 
 /**
- * The way of a due task is a number: tasks of one way go to the same queue with the same priority. It is the index of
- * the first such step (`alike`, see `alikeOf`). An escalated attempt goes to another queue, so the number of steps is
- * added to its way.
+ * Returns the routing class of a due task as a number: the index of the first step that is routed alike (`alike`, see
+ * `alikeOf`). An escalated attempt goes to another queue, so the number of steps is added to its class.
  */
 export function dueWay(alike: readonly number[], step: PlanStep, slots: Slots, at: number): number {
   const first = alike[step.index] ?? -1;

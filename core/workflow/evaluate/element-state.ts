@@ -1,9 +1,11 @@
+// The states that evaluation derives for the elements of a run, and how the states of parallel members combine into the
+// state of their group or map.
 import type { PlanStep } from '#core/canvas/plan.ts';
 import { isInFlight, slotBytes, slotStates, type Slots, type SlotState } from '../state/slots.ts';
 
 /**
- * The state of an element. `Skipped`: something before it failed, so it never runs. `PassedOver`: its `when` was false.
- * `Continued`: it failed, but what follows runs anyway.
+ * `Skipped`: something before it failed, so it never runs. `PassedOver`: its `when` was false. `Continued`: it failed,
+ * but what follows runs anyway.
  */
 export type ElementState =
   | 'Waiting'
@@ -15,7 +17,7 @@ export type ElementState =
   | 'Cancelled'
   | 'Skipped';
 
-/** Whether an element has ended, one way or the other. */
+/** Whether an element has ended, successfully or not. */
 export function isOver(state: ElementState): boolean {
   return state !== 'Waiting' && state !== 'Active';
 }
@@ -43,7 +45,7 @@ export function endedState(state: SlotState): ElementState {
   }
 }
 
-/** Element states by the number of the slot's state. Undefined where the slot alone does not decide. */
+/** Element states by the numeric code of a slot's state. Undefined where the slot alone does not determine it. */
 const settledStates: readonly (ElementState | undefined)[] = Array.from({ length: 256 }, (_, code) => {
   const own = (Object.keys(slotStates) as SlotState[]).find((name) => slotStates[name] === code);
   if (own === undefined || own === 'Waiting' || own === 'Scheduled') return undefined;
@@ -55,7 +57,7 @@ export function settledState(slots: Slots, at: number): ElementState | undefined
   return settledStates[slots[at * slotBytes] ?? 0];
 }
 
-/** Precedence of states: elements that run side by side together have the state with the highest weight. */
+/** The precedence of states: parallel elements together have the state with the highest weight. */
 const weights: Readonly<Record<ElementState, number>> = {
   Succeeded: 0,
   PassedOver: 0,
@@ -67,7 +69,7 @@ const weights: Readonly<Record<ElementState, number>> = {
   Waiting: 5,
 };
 
-/** A summary of the states of members that run side by side, as far as they were evaluated. */
+/** A summary of the states of the parallel members that have been evaluated so far. */
 export interface Fold {
   worst: ElementState;
   waiting: number;
@@ -82,7 +84,7 @@ export function newFold(): Fold {
   return { worst: 'Succeeded', waiting: 0, unfinished: 0, continued: 0, skipped: 0, members: 0 };
 }
 
-/** Adds `times` members of one state. */
+/** Adds `times` members that have the same state. */
 export function addToFold(fold: Fold, state: ElementState, times = 1): void {
   if (times === 0) return;
   fold.members += times;
@@ -93,7 +95,7 @@ export function addToFold(fold: Fold, state: ElementState, times = 1): void {
   if (weights[state] > weights[fold.worst]) fold.worst = state;
 }
 
-/** Adds the summary of further members. */
+/** Merges the summary of further members into the first one. */
 export function addFold(fold: Fold, { worst, waiting, unfinished, continued, skipped, members }: Fold): void {
   fold.members += members;
   fold.waiting += waiting;
@@ -103,7 +105,7 @@ export function addFold(fold: Fold, { worst, waiting, unfinished, continued, ski
   if (weights[worst] > weights[fold.worst]) fold.worst = worst;
 }
 
-/** The state of members that run side by side; undefined when all are done. */
+/** Returns the combined state of parallel members, or undefined if all are done. */
 export function foldedState({ worst, waiting, members }: Fold): ElementState | undefined {
   if (worst === 'Succeeded') return undefined;
   return worst === 'Waiting' && waiting < members ? 'Active' : worst;

@@ -1,3 +1,4 @@
+// Derives the final state and reason of a run from the state of its root element, and from whether it was cancelled.
 import type { Cancelled } from '../state/advance.ts';
 import type { ElementState } from './element-state.ts';
 
@@ -7,7 +8,7 @@ export interface Ending {
   readonly reason: 'Succeeded' | 'Failed' | Exclude<Cancelled, ''>;
 }
 
-/** The ending that follows from the state of the root. For a run that goes on: the ending that it would have now. */
+/** For a run that is still in progress, returns the outcome that it would have now. */
 export function endingOf(root: ElementState, cancelled: Cancelled): Ending {
   if (root === 'Succeeded') return { state: 'Succeeded', reason: 'Succeeded' };
   if (cancelled === 'DeadlineExceeded') return { state: 'Failed', reason: cancelled };

@@ -1,3 +1,5 @@
+// Decides whether the errbacks (`linkError`) of an element run. For a canvas that a Celery client sent, it can follow
+// Celery's narrower rules.
 import { stepAt } from '#core/canvas/plan.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { isOfEngine, readError } from '../state/failure.ts';
@@ -14,7 +16,8 @@ export function admissionOfErrbacks(walk: Walk, element: StepMember, state: Elem
 
 /**
  * Celery calls no errback of a task that raised `Ignore`, was revoked or expired. The last two do fail a chord, and
- * then the errbacks of its body are called (celery/backends/base.py, 5.7.0). Celery has no deadline: it is a failure.
+ * then the errbacks of its body are called (celery/backends/base.py, 5.7.0). Celery has no deadline, so an exceeded one
+ * counts as a failure.
  */
 function celeryCallsErrbacks({ plan, state, states }: Walk, element: StepMember, stands: ElementState): boolean {
   const view = { plan, state, evaluation: { states } };

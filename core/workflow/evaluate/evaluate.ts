@@ -1,3 +1,5 @@
+// Evaluates a run: walks its plan, and derives from the stored state slots the state of every element and the tasks
+// that are due. It changes no slot, but returns the changes for `decide.ts` to record.
 import { alikeOf } from '#core/canvas/alike.ts';
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type ChainStep, type ChordStep, type GroupStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
@@ -29,9 +31,8 @@ import { mostChanges, mostFetched, type Spot, type Walk } from './walk.ts';
 const literal: Spot = { offset: 0, member: 0, stride: 1 };
 
 /**
- * Derives the states of all elements from the slots. A step is due when what it needs is done, and skipped when that
- * failed. A composite ends when all its members have ended, so that its errback is called only once, and when no member
- * can still act.
+ * A step is due when its dependencies are done, and skipped when one has failed. A composite ends only when all its
+ * members have ended, so that its errback is called only once, and when no member can still act.
  */
 export function evaluate(plan: Plan, state: RunState, context: EvaluationContext): Evaluation {
   const count = slotCount(plan, state.maps);
@@ -67,7 +68,7 @@ function visit(walk: Walk, index: number, spot: Spot, admission: Admission): Ele
   return state;
 }
 
-/** Handlers run even within an element that gave up, as they do after a cancel. */
+/** Handlers run even within an element that aborted, as they do after a cancel. */
 function visitHandlers(walk: Walk, step: PlanStep, spot: Spot, state: ElementState): void {
   const { givenUp } = walk;
   walk.givenUp = undefined;
@@ -80,8 +81,8 @@ function visitHandlers(walk: Walk, step: PlanStep, spot: Spot, state: ElementSta
 }
 
 /**
- * Visits an element with its condition. An element that ended before it began has that in its own slot. For any other,
- * the condition is evaluated when the element may begin.
+ * Visits an element, taking its condition into account. An element that ended before it started has that state in its
+ * own slot. For any other, the condition is evaluated when the element may start.
  */
 function visitAdmitted(walk: Walk, step: PlanStep, spot: Spot, admission: Admission): ElementState {
   const at = step.index + spot.offset;
@@ -118,7 +119,9 @@ function isAdmitted(walk: Walk, step: PlanStep, spot: Spot): boolean {
   return judgement === 'Holds';
 }
 
-/** Marks as skipped what lies within an element that ended before it began, handlers included. None of it ever runs. */
+/**
+ * Marks the contents of an element that ended before it started as skipped, handlers included. None of them ever runs.
+ */
 function skipAll(walk: Walk, step: PlanStep, spot: Spot): void {
   if (step.kind !== 'Map') for (const index of membersOf(step)) skipWhole(walk, index, spot);
 }
@@ -183,7 +186,10 @@ function bodyState(body: ElementState): ElementState {
   return isDone(body) ? 'Succeeded' : body;
 }
 
-/** Visits members that wait for each other. `order` has each after its parents, whose states are then known. */
+/**
+ * Visits members that depend on each other. `order` is topological, so the states of a member's dependencies are known
+ * when it is visited.
+ */
 function visitGraph(walk: Walk, order: readonly number[], spot: Spot, admission: Admission): Fold {
   const fold = newFold();
   const stateOf = (parent: number): ElementState => stateAsParent(walk, parent, spot);

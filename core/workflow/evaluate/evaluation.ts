@@ -1,3 +1,5 @@
+// The input and output types of `evaluate.ts`, which derives from a run's stored state the state of each element and
+// the tasks that are due.
 import type { PlanStep } from '#core/canvas/plan.ts';
 import type { Blocks } from './blocks.ts';
 import type { ElementState } from './element-state.ts';
@@ -7,18 +9,18 @@ import type { Lack } from './run-again.ts';
 import type { Moment } from '../state/slots.ts';
 
 /**
- * The result of a condition. It is evaluated only when every step that it may read has ended. `Lack`: a value that it
- * needs is not available yet.
+ * The result of a `when` condition, which is evaluated only when every step that it may read has ended. `MissingInput`
+ * means that a value that it needs is not available yet.
  */
 export type Judgement = 'Holds' | 'Fails' | { readonly error: string } | Lack;
-/** `states`: the states of the elements before this one, by slot. */
+/** Evaluates the condition of a step. `states` has the states of the elements before it, by slot. */
 export type Judge = (step: PlanStep, member: number, states: readonly ElementState[]) => Judgement;
 
 /** More members of a composite have failed than its `maxFailures` allows. */
 export interface Excess extends StepMember {
   readonly failed: number;
   readonly members: number;
-  /** Present if the bound counts items. */
+  /** Present if the limit counts items. */
   readonly items?: { readonly failed: number; readonly all: number };
 }
 
@@ -29,27 +31,30 @@ export type Change =
   | { readonly at: number; readonly to: 'GivenUp'; readonly excess: Excess }
   | { readonly at: number; readonly to: 'Scheduled'; readonly dueTicks: number };
 
-/** What follows from the slots of a run. Computed each time, never stored. */
+/** Everything that can be derived from the slots of a run. Computed each time, never stored. */
 export interface Evaluation {
-  /** By slot, composites and handlers included. */
+  /** The state of each element by slot, composites and handlers included. */
   readonly states: readonly ElementState[];
   /**
-   * Slots of tasks that may be published now, in pre-order. Of those that go the same way (see `dueWay`), only the
-   * first `mostDue` are listed.
+   * Slots of tasks that may be published now, in pre-order. Of each routing class (see `routingClassOf`), only the
+   * first `maxListedDue` are listed.
    */
   readonly due: readonly number[];
-  /** The number of all due tasks, by their way. */
+  /** The number of all due tasks, by routing class. */
   readonly dueCounts: ReadonlyMap<number, number>;
   readonly changes: readonly Change[];
-  /** Slots of maps that begin: their members have to be determined. */
+  /** Slots of maps that are ready to be expanded into their members. */
   readonly toExpand: readonly number[];
   /** Slots of tasks that have to run again, because conditions need their results and these are lost. */
   readonly runAgain: readonly number[];
-  /** Texts that conditions need and that are still in the store, for the first `mostFetched` conditions. */
+  /**
+   * Results that conditions need and that must be fetched from the store, for the first `maxFetchesPerEvaluation`
+   * conditions.
+   */
   readonly fetch: readonly LeftTexts[];
   /** When the next scheduled task is due, in ticks; undefined when none is scheduled. */
   readonly nextDueTicks: number | undefined;
-  /** An element gave up, and tasks within it are still in flight. */
+  /** An element has aborted, and tasks within it are still in flight. */
   readonly isStopping?: true;
   /** `Running` until the root has ended, `Finalizing` until handlers and `finally` have, then `Ended`. */
   readonly stage: 'Running' | 'Finalizing' | 'Ended';
@@ -57,6 +62,6 @@ export interface Evaluation {
 
 export interface EvaluationContext extends Moment {
   readonly judge: Judge;
-  /** The cache for these slots. With it, `states` is the same array each time. Absent: everything is evaluated. */
+  /** The cache for these slots. With it, `states` is the same array each time. Without it, everything is evaluated. */
   readonly blocks?: Blocks;
 }

@@ -1,3 +1,5 @@
+// Finds the task that caused a chain, group, chord or map to fail, and reads its error. Errbacks and status report that
+// error as the element's own.
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import { wayToStore } from '#core/base/payload-limits.ts';
 import { maxFailuresOf } from '#core/canvas/counted-members.ts';
@@ -11,23 +13,26 @@ import { slotOf } from '../state/layout.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 
-/** A run in which the states of the element, and of all within it, are known. */
+/** A run in which the states of the element, and of everything within it, are known. */
 interface EndedView extends Pick<RunView, 'plan' | 'state'> {
   readonly evaluation: Pick<Evaluation, 'states'>;
 }
 
-/** `Reported`: failed, and not because it left no result. */
+/** `Reported`: failed, and not merely because it left no result. */
 type Sought = 'Failed' | 'Reported' | 'Cancelled';
 
 /**
- * What failed within an element: the first task that failed, in the order of the spec, or else the first that was
- * cancelled. The element itself if it gave up, or ended before any of its tasks began.
+ * Returns the first task within an element that failed, in the order of the spec, or else the first that was cancelled.
+ * Returns the element itself if it aborted, or ended before any of its tasks began.
  */
 export function failedWithin(view: EndedView, element: StepMember): StepMember {
   return firstIn(view, element, 'Failed') ?? firstIn(view, element, 'Cancelled') ?? element;
 }
 
-/** Like `failedWithin`, but without tasks that left no result, of which Celery never hears. Undefined if all did. */
+/**
+ * Like `failedWithin`, but ignores tasks that left no result, which Celery does not see as failures. Returns undefined
+ * if there are no others.
+ */
 export function reportedWithin(view: EndedView, element: StepMember): StepMember | undefined {
   return firstIn(view, element, 'Reported') ?? firstIn(view, element, 'Cancelled');
 }
@@ -73,13 +78,13 @@ function firstWithin(view: EndedView, step: PlanStep, { member, wanted }: Wanted
   return undefined;
 }
 
-/** How a task failed. A task that was cancelled before it was sent has a TaskRevokedError. */
+/** Returns the failure of a task. A task that was cancelled before it was sent has a TaskRevokedError. */
 export function failureAt({ plan, state }: Pick<RunView, 'plan' | 'state'>, { step, member }: StepMember): Failure {
   const slot = slotOf(plan, state.maps, step, member);
   const kept = state.kept.get(slot);
   if (kept !== undefined && slotStateAt(state.slots, slot) !== 'Succeeded') return decodeFailure(kept);
   const element = stepAt(plan, step);
-  // A checkpoint keeps no texts.
+  // The original failure can be missing, because a checkpoint does not store it.
   if (element.kind !== 'Task' && hasGivenUp(state.slots, slot)) return whyGivenUp(element);
   return {
     exc: stringifyJson({ exc_type: 'TaskRevokedError', exc_message: ['cancelled'], exc_module: 'celery.exceptions' }),

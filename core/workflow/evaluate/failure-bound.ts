@@ -1,3 +1,5 @@
+// Enforces `maxFailures` while a run is evaluated: detects a group, chord or map with too many failed members, and
+// derives the states within an element that has aborted.
 import { defined } from '#core/base/defined.ts';
 import { membersOf, sideBySideOf } from '#core/canvas/members.ts';
 import { stepAt, type ChordStep, type GroupStep, type MapStep, type PlanStep } from '#core/canvas/plan.ts';
@@ -11,8 +13,8 @@ import type { Spot, Walk } from './walk.ts';
 type Bounded = GroupStep | ChordStep | MapStep;
 
 /**
- * Whether more members of a group or header have failed than may. Then the element has to give up. Until that is
- * recorded it counts as active, so that nothing follows it.
+ * Whether more members of a group or header have failed than allowed. The element must then abort. Until that is
+ * recorded it counts as active, so that nothing after it starts.
  */
 export function exceedsInGroup(walk: Walk, step: GroupStep | ChordStep, spot: Spot): boolean {
   if (step.maxFailures === undefined) return false;
@@ -29,7 +31,7 @@ export function exceedsInMap(walk: Walk, step: MapStep, spot: Spot, { continued,
   return exceeds(walk, step, spot, { failed: continued, members, ...defined({ items }) });
 }
 
-/** The items of a map, and those of its failed members. Without groups, all members of such a map are full. */
+/** Counts the items of a map, and those of its failed members. Without groups, every member has a full chunk. */
 function itemsOf({ state }: Walk, step: MapStep, { offset }: Spot, failedMembers: number): Excess['items'] {
   const { chunk = 1 } = step;
   const expanded = state.maps.get(step.index + offset);
@@ -54,7 +56,7 @@ function exceeds(
   return true;
 }
 
-/** Visits the members of an element that gave up. It fails once none of them can act any more. */
+/** Visits the members of an element that aborted. It fails once none of them can act any more. */
 export function visitGivenUp(walk: Walk, step: PlanStep, visitMembers: () => ElementState): ElementState {
   const outer = walk.givenUp;
   walk.givenUp = step.index;
@@ -65,19 +67,19 @@ export function visitGivenUp(walk: Walk, step: PlanStep, visitMembers: () => Ele
   return 'Active';
 }
 
-/** The failure of a counted member is no longer allowed once its element gave up. */
+/** The failure of a member that counts towards `maxFailures` is no longer tolerated once its element has aborted. */
 export function countedState({ givenUp }: Walk, step: PlanStep, state: ElementState): ElementState {
   return givenUp === step.parent && state === 'Continued' && step.isCounted === true ? 'Failed' : state;
 }
 
-/** The state of a member for those that wait for it. They may have begun before its failure was one too many. */
+/** The state of a member as its dependents see it. They may have started while its failure was still tolerated. */
 export function stateAsParent({ plan, states }: Walk, index: number, { offset }: Spot): ElementState {
   const state = states[index + offset] ?? 'Waiting';
   return state === 'Failed' && stepAt(plan, index).isCounted === true ? 'Continued' : state;
 }
 
 /**
- * Within an element that gave up, a chain or group that was left half done is cancelled. Its errbacks then run, unlike
+ * Within an element that aborted, a chain or group that was left half done is cancelled. Its errbacks then run, unlike
  * those of a member that never began.
  */
 export function stoppedState(walk: Walk, step: PlanStep, { offset }: Spot, state: ElementState): ElementState {

@@ -1,3 +1,5 @@
+// Decides what to do when a step's input cannot be built yet: either fetch a result from the run's store, or run the
+// task again whose result Redis has lost.
 import { limits } from '#core/base/limits.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { slotOf } from '../state/layout.ts';
@@ -8,9 +10,9 @@ import { TextsLeft, type LeftTexts } from '../state/left-texts.ts';
 import { ResultLost } from '../state/value-errors.ts';
 
 /**
- * The slot of the task that has to run again because its result is needed and lost. Undefined for any other error, and
- * where the task may not run again: in a cancelled run, after `limits.lostAttempts` lost attempts, if it must run only
- * once, or if its result is part of the list of a map whose members must run only once.
+ * Returns the slot of the task that must run again because its result is needed and lost. Returns undefined for any
+ * other error, and if the task may not run again: in a cancelled run, after `limits.lostAttempts` lost attempts, if it
+ * must run only once, or if its result is part of the list of a map whose members must run only once.
  */
 function slotToRunAgain(
   plan: Plan,
@@ -25,10 +27,12 @@ function slotToRunAgain(
   return state === 'Succeeded' && lost < limits.lostAttempts ? at : undefined;
 }
 
-/** What is missing to make a value: a task has to run again first, or texts have to be fetched from the store. */
+/** What must happen before a value can be built: a task must run again, or results must be fetched from the store. */
 export type Lack = { readonly runAgain: number } | { readonly fetch: LeftTexts };
 
-/** What is missing, according to an error. Undefined for other errors, and where `slotToRunAgain` finds no task. */
+/**
+ * Classifies an error from building a value. Returns undefined for other errors, and if `slotToRunAgain` finds no task.
+ */
 export function lackOf(
   plan: Plan,
   state: Pick<RunState, 'slots' | 'maps' | 'cancelled'>,

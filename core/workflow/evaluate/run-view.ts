@@ -5,15 +5,18 @@ import type { Evaluation } from './evaluation.ts';
 import type { RunState } from '../state/run-state.ts';
 import type { ShownErrors } from '../state/shown-error.ts';
 
-/** A run as it is known at one moment. */
+/**
+ * A read-only snapshot of a run: its plan, its stored state, and what evaluation derived from them. The functions that
+ * build task messages and status take it as their input.
+ */
 export interface RunView {
   readonly plan: Plan;
   readonly state: RunState;
   readonly evaluation: Evaluation;
   readonly payloadLimits: PayloadLimits;
-  /** The cache for the slots of `state`. Absent: searches look at all slots. */
+  /** The cache for the slots of `state`. Without it, searches scan all slots. */
   readonly blocks?: Blocks;
 }
 
-/** A run with the setting that says how much of its errors may be shown. */
+/** A snapshot with the setting that says how much of the run's errors may be shown. */
 export interface ShownView extends RunView, ShownErrors {}

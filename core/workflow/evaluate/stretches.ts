@@ -1,4 +1,7 @@
-/** Tells whether slots have changed. */
+// A cache of values that were computed from ranges of a run's state slots. An entry is valid until a slot in its range
+// is written. `evaluation-cache.ts` uses it to re-evaluate only the changed parts of a wide run.
+
+/** Tracks which slots have changed. */
 export interface SlotChanges {
   /** The number of changes so far. */
   readonly changes: number;
@@ -12,7 +15,7 @@ interface Kept<T> {
   readonly madeAt: number;
 }
 
-/** A cache of values computed from stretches of slots. A value is valid as long as no slot of its stretch changes. */
+/** Entries are keyed by the start of their range, which runs from `from` up to, not including, `to`. */
 export class Stretches<T> {
   readonly #slots: SlotChanges;
   /** Created on first use, because most runs have no wide element. */

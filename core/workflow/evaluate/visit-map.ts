@@ -1,3 +1,5 @@
+// Evaluates a map element of a run, as part of the tree walk in `evaluate.ts`: combines the states of its members, and
+// applies `maxParallel` and `maxFailures`.
 import { stepAt, type MapStep } from '#core/canvas/plan.ts';
 import { memberOffset, type ExpandedMap } from '../state/expanded-map.ts';
 import { emptyState, type Admission } from './admission.ts';
@@ -15,7 +17,7 @@ interface MapVisit {
   readonly visit: (walk: Walk, index: number, spot: Spot, admission: Admission) => ElementState;
 }
 
-/** The state of a map by its members. Notes a map that has to begin. */
+/** Returns the state of a map. A map that is ready but has no members yet is queued for expansion. */
 export function visitMap(walk: Walk, step: MapStep, { spot, admission, visit }: MapVisit): ElementState {
   const expanded = walk.state.maps.get(step.index + spot.offset);
   if (expanded === undefined) return visitUnexpanded(walk, step, spot, admission);

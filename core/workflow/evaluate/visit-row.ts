@@ -1,3 +1,5 @@
+// Evaluates the parallel members of a wide group or map in blocks, as part of the tree walk in `evaluate.ts`. Blocks
+// whose slots have not changed are taken from the cache.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { Admission } from './admission.ts';
 import type { Block, Blocks } from './blocks.ts';
@@ -5,27 +7,27 @@ import { DueTasks } from './due-tasks.ts';
 import { addFold, newFold, type Fold } from './element-state.ts';
 import { mostChanges, mostFetched, type Walk } from './walk.ts';
 
-/** Members of one element that run side by side. Their slots are in the same order. */
+/** The members of one element that run in parallel. Their slots are in the same order as they are. */
 export interface Row {
   readonly count: number;
   /** The first slot of a member. */
   readonly slotOf: (member: number) => number;
-  /** How many members may be under way. Default: all. */
+  /** How many members may be in progress at once. Default: all. */
   readonly places?: number | undefined;
-  /** It is an inner map. There may be thousands of these, so even their last members form a block. */
+  /** Whether this is an inner map. There may be thousands of these, so even their last members form a block. */
   readonly isInner?: boolean;
-  /** Evaluates the members from `first` up to, not including, `end`, with the places that earlier ones have left. */
+  /** Evaluates the members from `first` up to, not including, `end`, with the permits that earlier ones have left. */
   readonly look: (walk: Walk, first: number, end: number, places: number) => Fold;
 }
 
-/** Evaluates the members of a wide element. Blocks in which nothing can have changed are taken from the cache. */
+/** Returns the summary of the members' states, and adds their due tasks to the walk. */
 export function visitRow(walk: Walk, row: Row, admission: Admission): Fold {
   const { blocks } = walk;
   const { places = Infinity } = row;
   if (blocks === undefined) return row.look(walk, 0, row.count, places);
   const fold = newFold();
   let first = 0;
-  // A block ends at the first slot of the next member. A group does not know that of its last members.
+  // A block ends at the first slot of the next member, which a group does not know for its last members.
   for (
     const end = row.isInner === true ? row.count : row.count - blocks.members;
     first < end;
@@ -50,8 +52,8 @@ interface Place {
 }
 
 /**
- * Takes a block from the cache if it is still valid. A block is not cached while something in it has to change, to begin,
- * to be fetched or to run again.
+ * Takes a block from the cache if it is still valid, and evaluates it otherwise. A block is not cached while something
+ * in it has to change, be expanded, be fetched or run again.
  */
 function blockAt(walk: Walk, blocks: Blocks, { row, first, admission, places }: Place): Block {
   const end = Math.min(row.count, first + blocks.members);
@@ -75,12 +77,15 @@ function unfinishedOf({ changes, toExpand, fetch, runAgain }: Walk): number {
   return changes.length + toExpand.length + fetch.length + runAgain.length;
 }
 
-/** Whether the evaluation may have left something out for the next one. */
+/** Whether the evaluation has reached a limit, and so may have left something for the next one. */
 function isFull({ changes, toExpand, fetch }: Walk): boolean {
   return Math.max(changes.length, toExpand.length) >= mostChanges || fetch.length >= mostFetched;
 }
 
-/** Whether these places admit the same members as those of the block. Places that no member needs make no difference. */
+/**
+ * Whether this number of permits admits the same members as that of the cached block. Unused permits make no
+ * difference.
+ */
 function admitsAlike(block: Block, places: number): boolean {
   return places === block.places || Math.min(places, block.places) > block.fold.unfinished;
 }

@@ -1,3 +1,5 @@
+// Evaluates a single task of a run, as part of the tree walk in `evaluate.ts`: derives its state from its slot, and
+// collects it if it is due.
 import type { PlanStep, TaskStep } from '#core/canvas/plan.ts';
 import type { Admission } from './admission.ts';
 import { countsFromDue } from './counts-from-due.ts';
@@ -8,13 +10,13 @@ import { dueTicks, readSlot, slotBytes, slotStateAt, slotStates, ticksAfter, tic
 import type { ExpandedMap } from '../state/expanded-map.ts';
 import { mostChanges, type Walk } from './walk.ts';
 
-/** Whether a step is a member task without condition and handlers. Most steps of a wide canvas are. */
+/** Whether a step is a regular task without condition and handlers. Most steps of a wide canvas are. */
 export function isPlain(step: PlanStep): step is TaskStep {
   if (step.kind !== 'Task' || step.role !== 'Member' || step.when !== undefined) return false;
   return step.links.length === 0 && step.linkErrors.length === 0;
 }
 
-/** The state of a task by its slot. Notes when the task is due, or that it has to wait for its time. */
+/** Returns the state of a task. Also adds it to the due tasks, or requests that it be scheduled for its time. */
 export function visitTask(walk: Walk, step: TaskStep, at: number, admission: Admission): ElementState {
   const settled = settledState(walk.state.slots, at);
   if (settled !== undefined) return countedState(walk, step, settled);
@@ -23,7 +25,7 @@ export function visitTask(walk: Walk, step: TaskStep, at: number, admission: Adm
   return isWaiting ? visitWaiting(walk, step, at, admission) : visitScheduled(walk, step, at);
 }
 
-/** Within an element that gave up, a task that was never sent is skipped. One that waits for another attempt is cancelled. */
+/** Within an element that aborted, a task that was never sent is skipped. One that is awaiting a retry is cancelled. */
 function stateAfterGivingUp({ state }: Walk, at: number): ElementState {
   return readSlot(state.slots, at).attempt === 0 ? 'Skipped' : 'Cancelled';
 }
@@ -65,7 +67,9 @@ interface PlainMembers extends Pick<ExpandedMap, 'base' | 'count'> {
   readonly admission: Admission;
 }
 
-/** Evaluates members of a map that are plain tasks. Their slots are adjacent: 100,000 take one short loop. */
+/**
+ * The fast path for members of a map that are plain tasks. Their slots are adjacent, so 100,000 take one short loop.
+ */
 export function foldPlain(walk: Walk, step: TaskStep, { base, count, admission }: PlainMembers): Fold {
   const { states, due } = walk;
   const { slots } = walk.state;
@@ -89,7 +93,7 @@ export function foldPlain(walk: Walk, step: TaskStep, { base, count, admission }
   return fold;
 }
 
-/** Whether every waiting member is due now, and all of them go the same way. */
+/** Whether every waiting member is due now, and all have the same routing class. */
 function isDueAtOnce({ state, givenUp }: Walk, step: TaskStep, admission: Admission): boolean {
   if (admission !== 'Open' || state.cancelled !== '' || givenUp !== undefined || countsFromDue(step)) return false;
   return step.countdownMs === undefined && step.etaMs === undefined && step.retry?.escalateTo === undefined;

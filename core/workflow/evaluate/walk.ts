@@ -1,3 +1,5 @@
+// The mutable state that is passed through the tree walk of one evaluation (`evaluate.ts`), and the limits on how much
+// work one evaluation may produce.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { DueTasks } from './due-tasks.ts';
 import type { ElementState } from './element-state.ts';
@@ -5,9 +7,11 @@ import type { Change, EvaluationContext } from './evaluation.ts';
 import type { LeftTexts } from '../state/left-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 
-/** The most changes in one evaluation, and the most maps that begin. Further ones follow in the next. */
+/** Maximum number of slot changes in one evaluation, and of maps to expand. The rest follows in the next one. */
 export const mostChanges = 2_000;
-/** The most conditions in one evaluation that may wait for texts from the store. Others are evaluated later. */
+/**
+ * Maximum number of conditions in one evaluation that may wait for results from the store. Others are evaluated later.
+ */
 export const mostFetched = 200;
 
 /** The input of an evaluation, and what it has found so far. */
@@ -25,16 +29,16 @@ export interface Walk extends EvaluationContext {
   nextDueTicks: number | undefined;
   /** Handlers that have not ended. */
   openHandlers: number;
-  /** The innermost step around the visited one that gave up. Undefined if there is none. */
+  /** The innermost aborted step that encloses the visited one. Undefined if there is none. */
   givenUp: number | undefined;
-  /** Elements that gave up and still have tasks in flight. */
+  /** The number of aborted elements that still have tasks in flight. */
   stopping: number;
 }
 
-/** The member that is visited. `offset` is added to a step's index to find its slot. It is 0 outside of maps. */
+/** The map member that is being visited. `offset` is added to a step's index to find its slot. It is 0 outside maps. */
 export interface Spot {
   readonly offset: number;
   readonly member: number;
-  /** The product of the counts of the maps around it. */
+  /** The product of the member counts of the enclosing maps. */
   readonly stride: number;
 }

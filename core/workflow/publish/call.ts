@@ -1,3 +1,6 @@
+// Builds the arguments with which a due task is called: the result of the previous step or the item of its map, then
+// its own arguments with `$result` references resolved. It enforces the size limits of a message. `message.ts` encodes
+// the call.
 import { nullText, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { wayOutOfList, wayToRaise } from '#core/base/payload-limits.ts';
@@ -28,8 +31,8 @@ import { itemTextsOf } from '../values/member-items.ts';
 import { inputOf, mapAt, namedValueOf } from '../values/value.ts';
 
 /**
- * A call of a task: its name and its arguments, each as JSON text. The name is not always the step's, because Celery's
- * own task calls the items of a chunk.
+ * A task name and its arguments, each as JSON text. The name is not always the step's, because a chunk is sent as a
+ * built-in Celery task that calls the step's task for each item.
  */
 export interface Call {
   readonly task: string;
@@ -48,23 +51,23 @@ export type DueCall =
   | { readonly form: 'Plain'; readonly call: Call }
   | { readonly form: 'Errback'; readonly own: Call; readonly failed: FailedCall };
 
-/** How the run ended, as `finally` tasks get it. */
+/** How the run ended, as `finally` tasks receive it. */
 export interface RunOutcome extends Ending {
   /** Ids of what failed, at most 100: of tasks, and of elements that failed before any of their tasks began. */
   readonly failed: readonly string[];
 }
 
 /**
- * The call of one member of a due step. Throws `ResultLost` when a needed value is no longer kept, `ResultTooLarge` for
- * more than `payloadLimits` allows, `NotAList` for an item that cannot be unpacked, and `TextsLeft` while needed texts
- * are still in the store.
+ * Builds the call of one member of a due step. Throws `ResultLost` if a needed value is no longer retained,
+ * `ResultTooLarge` for more than `payloadLimits` allows, `NotAList` for an item that cannot be unpacked, and
+ * `TextsLeft` if needed results must be fetched from the store first.
  */
 export function callOf(view: RunView, step: TaskStep, member: number, outcome: () => RunOutcome): DueCall {
   const make = (each: RunView): DueCall => dueCall(each, step, member, outcome);
   return view.state.hasValueStore === true ? orByReference(view, make) : make(view);
 }
 
-/** Makes something of values. Only if that is too large, it is made again with every list in it by reference. */
+/** Calls `make` with inline values. If its result is too large, calls it again with every list passed by reference. */
 export function orByReference<T>(view: RunView, make: (view: RunView) => T): T {
   try {
     return make(view);
@@ -102,7 +105,9 @@ function chunkCall(view: RunView, step: TaskStep, member: number): Call {
   return callWithItems(view, step, member, joinedItems(itemTextsOf(view, mapAt(view.plan, step.map), member)));
 }
 
-/** One message for many items. The task of a batch gets them as a list. For a chunk, the worker calls it for each. */
+/**
+ * Builds one call for many items. The task of a batch gets them as a list. For a chunk, the worker calls it for each.
+ */
 export function callWithItems(view: RunView, step: TaskStep, member: number, list: JsonText): Call {
   const map = mapAt(view.plan, step.map);
   const items = bounded(view, step, list);
@@ -128,7 +133,7 @@ function withInput(view: RunView, step: TaskStep, member: number, input: readonl
   return { task: step.task, args: [...first, ...args.map(own)], kwargs: own(kwargs) };
 }
 
-/** An argument with the values of the steps that it names; a step without a value is null. */
+/** Returns an argument with its `$result` references resolved. A step without a value gives null. */
 function argumentText(view: RunView, step: TaskStep, argument: Argument, member: number): JsonText {
   if (typeof argument === 'string') return argument;
   const { messageBytes = limits.argumentBytes } = view.payloadLimits;
@@ -163,7 +168,7 @@ function tooLarge(
   return new ResultTooLarge(`${path}: ${size}, more than the ${listBytes} that one message carries; ${wayOut}`);
 }
 
-/** An errback is told where the large values of the failed call are, and does not get them. */
+/** An errback gets a description of where the large values of the failed call are, not the values themselves. */
 function failedCall(view: RunView, element: StepMember): FailedCall {
   const reported = view.plan.sent?.asCelery === true ? reportedWithin(view, element) : undefined;
   const failed = reported ?? failedWithin(view, element);
@@ -172,7 +177,10 @@ function failedCall(view: RunView, element: StepMember): FailedCall {
   return { ...failed, call, failure: failureAt(view, failed) };
 }
 
-/** How the failed task was called. Without arguments if their values are no longer kept or could not be passed on. */
+/**
+ * Reconstructs the call of the failed task. Omits the arguments if their values are no longer retained or could not be
+ * passed on.
+ */
 function calledWith(view: RunView, { step: index, member }: StepMember): Call {
   const step = stepAt(view.plan, index);
   if (step.kind !== 'Task') return { task: elementTask(step), args: [], kwargs: '{}' as JsonText };
@@ -184,7 +192,7 @@ function calledWith(view: RunView, { step: index, member }: StepMember): Call {
   }
 }
 
-/** The task name that an errback gets. An element that is no task, such as a map, has a name like `arpeggio.map`. */
+/** The task name that an errback gets. An element that is not a task, such as a map, has a name like `arpeggio.map`. */
 function elementTask(step: PlanStep): string {
   return step.kind === 'Task' ? step.task : `arpeggio.${step.kind.toLowerCase()}`;
 }

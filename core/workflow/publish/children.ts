@@ -1,3 +1,6 @@
+// Computes the `children` of a task's result in a sent canvas. Celery's worker records there the results of the tasks
+// that it sends next. Here the engine sends those tasks, so it derives the same structure from the plan and the client
+// ids.
 import { sentMessageOf, stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { givenIdOf } from './given-id.ts';
 
@@ -9,12 +12,12 @@ interface Place {
   readonly member: number;
 }
 
-/** Python reads parents by recursion. */
+/** Limits the chain of parents, because Python parses it recursively. */
 const mostParents = 50;
 
 /**
- * The results that Celery's worker would note as children when it starts these elements. Undefined if the client gave no
- * id to one of their tasks. Several callbacks make a group whose id Celery makes up, which is null here.
+ * Returns the results that Celery's worker would record as children when it starts these elements, or undefined if one
+ * of their tasks has no client id. Several callbacks form a group whose id Celery generates, which is null here.
  */
 export function childrenOf(plan: Plan, started: readonly number[], member: number): readonly ResultTuple[] | undefined {
   const place = { plan, member };
@@ -27,7 +30,7 @@ export function childrenOf(plan: Plan, started: readonly number[], member: numbe
   return others && groups && (others.length === 0 ? groups : [...groups, [[null, null], others]]);
 }
 
-/** The id of the result that the client has for an element, if it gave one. */
+/** Returns the id of the result that the client holds for an element, or null if it chose none. */
 export function resultIdOf(plan: Plan, index: number, member: number): string | null {
   const step = stepAt(plan, index);
   switch (step.kind) {
@@ -77,7 +80,7 @@ function resultOf(step: PlanStep, place: Place, parent: ResultTuple | null = nul
     case 'Chord':
       return resultOf(stepAt(plan, step.body), place, groupOf(membersOf(step.header, place), parent) ?? null);
     case 'Map': {
-      // Only a wide group that was folded has ids.
+      // A map has client ids only if it is a wide group that was collapsed into a map.
       const [each, length] = [stepAt(plan, step.each), step.over.from === 'Range' ? step.over.stop : 0];
       const members = Array.from({ length }, (_, at) => ({ step: each, place: { plan, member: at } }));
       return groupOf(members, parent);

@@ -1,3 +1,5 @@
+// Builds the call of an errback (`linkError`) in one of two forms: as a plain task that receives `(request, exc,
+// traceback)`, or inside a carrier, which makes an unmodified Celery worker call it as Celery would.
 import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { sentMessageOf, type Plan, type TaskStep } from '#core/canvas/plan.ts';
@@ -16,7 +18,7 @@ export interface Errback {
   /** The call with the errback's own arguments alone. */
   readonly own: Call;
   readonly failed: FailedCall;
-  /** The id that the client gave to the failed task, or else that of the attempt that failed. */
+  /** The client id of the failed task, or else the encoded id of the attempt that failed. */
   readonly failedId: string;
   readonly rootId: string;
 }
@@ -27,8 +29,8 @@ export interface ErrbackCall extends Call {
 }
 
 /**
- * The errback as a task that gets `(request, exc, traceback)` as JSON. For Celery's workers a header says so, and the
- * launcher makes Celery's objects of them (`python/arpeggio_launcher/errbacks.py`).
+ * Builds the errback as a task that gets `(request, exc, traceback)` as JSON. For Celery's workers a header marks it,
+ * and the launcher converts these to Celery's objects (`python/arpeggio_launcher/errbacks.py`).
  */
 export function plainErrback(errback: Errback, { isForCelery }: { readonly isForCelery: boolean }): ErrbackCall {
   const { step, own, failed } = errback;
@@ -41,13 +43,13 @@ export function plainErrback(errback: Errback, { isForCelery }: { readonly isFor
 type CarrierCall = Pick<TaskMessageDraft, 'task' | 'argsText' | 'kwargsText'>;
 
 interface CarrierPlace {
-  /** Where the result store has the failure. */
+  /** The task id under which the result store has the failure. */
   readonly storedId: string;
   readonly handlerId: string;
   readonly queue: string;
 }
 
-/** The call of Celery's own task that calls the errback (`core/celery/carrier.ts`). */
+/** Builds the call of the built-in Celery task that calls the errback (`core/celery/carrier.ts`). */
 export function carriedErrback(errback: Errback, { storedId, handlerId, queue }: CarrierPlace): CarrierCall {
   const { plan, step, own, rootId } = errback;
   const { id, call } = toldOf(errback);
@@ -74,7 +76,7 @@ export function carriedErrback(errback: Errback, { storedId, handlerId, queue }:
   return { task: carrierTask, ...texts };
 }
 
-/** The call that the errback is told about. */
+/** Returns the call that is reported to the errback as the one that failed. */
 function toldOf({ plan, step, member, failed, failedId: id }: Errback): { readonly id: string; readonly call: Call } {
   const body = sentMessageOf(plan, { step: step.index, member })?.inPlaceOf;
   return body === undefined ? { id, call: failed.call } : { id: body.id ?? id, call: body };
@@ -104,14 +106,17 @@ const celerysHeaders: ReadonlySet<string> = new Set(
   'stamps stamped_headers group group_index shadow argsrepr kwargsrepr'.split(' '),
 );
 
-/** Fields of the request that a client's header of the same name must not replace. */
+/** Fields of the request that a client's header of the same name must not override. */
 const ownFields: ReadonlySet<string> = new Set(
   'id task task_id task_name args kwargs options subtask_type immutable errbacks delivery_info retries root_id'.split(
     ' ',
   ),
 );
 
-/** What the client said about the failed task. As in Celery, its own headers are fields too: `request.tenant`. */
+/**
+ * Returns the request fields that come from the client's headers of the failed task. As in Celery, custom headers are
+ * fields too: `request.tenant`.
+ */
 function sentRequest({ plan, failed }: Errback): ReadonlyMap<string, JsonText> {
   const all = [...clientHeadersOf(plan, failed)];
   const own = all.filter(([name]) => !celerysHeaders.has(name));

@@ -1,6 +1,9 @@
 import type { TaskStep } from '#core/canvas/plan.ts';
 
-/** When an attempt that became due at `dueAtMs` expires, in milliseconds since 1970. Undefined if it never does. */
+/**
+ * Resolves a task's `expires` option for an attempt that became due at `dueAtMs`. Returns epoch milliseconds, or
+ * undefined if the attempt never expires.
+ */
 export function expiresAtMs({ expires }: Pick<TaskStep, 'expires'>, dueAtMs: number): number | undefined {
   if (expires === undefined) return undefined;
   return 'atMs' in expires ? expires.atMs : dueAtMs + expires.afterMs;

@@ -1,3 +1,6 @@
+// Builds the message header that tells a Celery worker what follows its task: the rest of the chain, callbacks, or a
+// chord. The engine sends those steps itself, so the launcher uses the header to put placeholders into `self.request`,
+// and to fill in the `children` of the result.
 import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
@@ -13,20 +16,17 @@ interface Follows {
   readonly counts: { readonly chain?: number; readonly callbacks?: number; readonly chord?: true };
   readonly next: readonly number[];
   readonly links: readonly number[];
-  /** The rest of the chain, unless it is longer than `mostNamed`. */
+  /** The rest of the chain, or nothing if it is longer than `maxListedSteps`. */
   readonly named: readonly number[];
 }
 
-/** Each message of a chain names the steps after it, so their bytes grow with the square of its length. */
+/** Each message of a chain lists the steps after it, so their total size grows with the square of its length. */
 const mostNamed = 100;
 
-/** The members of a map share one step. */
+/** Memoized by step, which all members of a map share. */
 const known = new WeakMap<TaskStep, Follows>();
 
-/**
- * The header that tells the launcher what to stand in for, and which children the result has. None for a task that nothing
- * follows. Children that need more than `mostChildrenBytes` are left out.
- */
+/** Returns no header for a task that nothing follows. Children that need more than `maxChildrenBytes` are left out. */
 export function followsHeaderOf(
   plan: Plan,
   { step, member }: { readonly step: TaskStep; readonly member: number },
@@ -35,7 +35,7 @@ export function followsHeaderOf(
   const { counts, next, links, named } = known.get(step) ?? followsOf(plan, step);
   known.set(step, { counts, next, links, named });
   if (Object.keys(counts).length === 0) return [];
-  // As text, because each level of a list costs more in a header of AMQP.
+  // Encoded as one string, because each level of a nested list costs more in an AMQP header.
   const textOf = (started: readonly number[]): string | undefined => {
     const children = plan.sent === undefined || started.length === 0 ? undefined : childrenOf(plan, started, member);
     const text = children && JSON.stringify(children);

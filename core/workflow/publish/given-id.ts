@@ -1,18 +1,21 @@
+// Reads the client ids of a sent canvas: the task ids that the Celery client chose, and under which it expects the
+// results.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { sentMessageOf, type Plan, type TaskStep } from '#core/canvas/plan.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import type { Slot } from '../state/slots.ts';
 
 /**
- * The `task_id` that a Celery client gave to a task. The id of the canvas' own message does not count, because the
- * state of the whole canvas is stored under it. Neither does an id that the engine makes: it belongs to another run.
+ * Returns the client id of a task, if it has a usable one. The id of the canvas's own message does not count, because
+ * the state of the whole canvas is stored under it. Neither does an encoded id of the engine, which belongs to another
+ * run.
  */
 export function givenIdOf(plan: Plan, at: StepMember): string | undefined {
   const id = plan.sent === undefined ? undefined : sentMessageOf(plan, at)?.id;
   return id === undefined || id === plan.sent?.id || id === '' || decodeTaskId(id) !== undefined ? undefined : id;
 }
 
-/** Calls `visit` for each task with a given id, also for members of maps that have not begun. */
+/** Calls `visit` for each task with a client id, including members of maps that have not been expanded. */
 export function forEachGivenId(plan: Plan, visit: (id: string, step: TaskStep, member: number) => void): void {
   if (plan.sent === undefined) return;
   for (const step of plan.steps) {
@@ -24,14 +27,17 @@ export function forEachGivenId(plan: Plan, visit: (id: string, step: TaskStep, m
   }
 }
 
-/** The members of a folded group may share one id. Other maps have no ids. */
+/**
+ * Returns how many members may have client ids. The members of a collapsed group may share one id. Other maps have no
+ * ids.
+ */
 function sentMembersOf(plan: Plan, { map, byMember }: TaskStep): number {
   const outer = plan.steps[map];
   if (outer?.kind !== 'Map') return 1;
   return byMember?.ids?.length ?? (outer.over.from === 'Range' ? outer.over.stop : 0);
 }
 
-/** Whether the task's worker has stored a SUCCESS under the given id. */
+/** Whether the task's worker has stored a SUCCESS under the client id. */
 export function isUsualEnd({ state, given, attempt }: Slot): boolean {
   return state === 'Succeeded' && given === true && attempt === 0;
 }

@@ -1,3 +1,4 @@
+// Builds the headers of a step's task message: those of the Celery client, Arpeggio's own, and the trace context.
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { sentMessageOf, type Plan, type TaskStep } from '#core/canvas/plan.ts';
 import { headerFields, joinedHeaders, type HeaderFields } from '#core/celery/client-headers.ts';
@@ -14,13 +15,13 @@ interface Attempt {
   readonly valuesAbove: number | undefined;
   readonly join: Join | undefined;
   readonly trace: TraceHeaders | undefined;
-  /** Further headers of our own. */
+  /** Further headers of Arpeggio. */
   readonly more: Iterable<readonly [string, JsonText]>;
 }
 
 /**
- * The headers of a step's message: those of the client, our own, and those that tell its trace. Code that takes over
- * a dead worker's messages knows only what the message says, so parts of `retry` have to travel with it.
+ * Parts of `retry` travel in the headers, because the code that requeues a dead worker's messages knows only the
+ * message.
  */
 export function headersOf(
   { uid, plan }: { readonly uid: string; readonly plan: Plan },
@@ -37,7 +38,7 @@ export function headersOf(
   return headerFields(clientHeadersOf(plan, { step: index, member }), headers);
 }
 
-/** Tells the worker which results go to the value store, and into which folder if not that of the run. */
+/** Sets the headers that say which results go to the value store, and into which folder if not that of the run. */
 function setStoring(
   headers: Map<string, JsonText>,
   { valuesAbove, join, binary }: Pick<Attempt, 'valuesAbove' | 'join'> & { readonly binary: true | undefined },
@@ -53,7 +54,7 @@ function addTrace(headers: Map<string, JsonText>, trace: TraceHeaders): void {
   for (const [name, text] of Object.entries(trace)) headers.set(name, stringifyJson(text));
 }
 
-/** The headers that a Celery client gave one member of a step, those of the whole canvas included. */
+/** Returns the headers that a Celery client set for one member of a step, including those of the whole canvas. */
 export function clientHeadersOf(plan: Plan, at: StepMember): ReadonlyMap<string, JsonText> {
   return joinedHeaders((plan.sent ?? plan.caller)?.headers, sentMessageOf(plan, at)?.headers);
 }

@@ -1,3 +1,6 @@
+// Builds the join header of a task whose result becomes part of a list, such as that of a chord or a map. It gives the
+// worker the size budget of the list, so that results go to the value store once the list would be too large for a
+// message.
 import { limits } from '#core/base/limits.ts';
 import { defaultCacheBounds } from '#core/cache/cache-entry.ts';
 import { joinsOf, roomOf } from '#core/canvas/joins.ts';
@@ -8,15 +11,18 @@ import { resultLimitOf } from '../decide/result-limit.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { slotCount, slotOf } from '../state/layout.ts';
 
-/** A reference is not much shorter than a result of this size. */
+/** Results up to this size stay inline, because a reference is not much shorter. */
 const shortBytes = 256;
 
-/** The cache keeps little in Redis. A list of cached results that took all of it would push out its own first ones. */
+/**
+ * The cache has little capacity in Redis. A list of cached results that took all of it would evict its own first
+ * entries.
+ */
 function mostRoomOf({ cache }: TaskStep): number {
   return cache === undefined ? Infinity : defaultCacheBounds.maxBytes / 2;
 }
 
-/** What the message of a task says about the list of which its result becomes a part. Undefined: it goes through Redis. */
+/** Returns undefined if the result always goes through Redis. */
 export function joinFor(
   { plan, state, payloadLimits }: Pick<RunView, 'plan' | 'state' | 'payloadLimits'>,
   step: TaskStep,
@@ -30,7 +36,7 @@ export function joinFor(
   // A condition may read one item of a batch, whatever the size of the batch is.
   if (isRead && isList) return undefined;
   const room = Math.min(roomOf(planned, payloadLimits.listBytes), mostRoomOf(step));
-  // Results of up to this size fit even if every step has one, so most runs count nothing.
+  // Results up to this size fit even if every step has one, so most runs need no counting.
   const share = Math.floor(room / slotCount(plan, state.maps));
   return {
     key: String(slotOf(plan, state.maps, planned.list, member)),

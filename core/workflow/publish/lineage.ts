@@ -1,3 +1,5 @@
+// Computes Celery's `parent_id` and `root_id` for the tasks of a sent canvas. In Celery each worker sends the next
+// task, whereas here the engine does, so it derives which task would have been the sender.
 import { isHandler, membersOf } from '#core/canvas/members.ts';
 import { sentMessageOf, stepAt, type MapStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import type { RunView } from '../evaluate/run-view.ts';
@@ -9,8 +11,8 @@ import { hasEnded, slotStateAt, ticksAt } from '../state/slots.ts';
 type View = Pick<RunView, 'plan' | 'state'>;
 
 /**
- * The task whose worker would have sent this one in Celery, which names it as `parent_id`. Of a chord's header that is
- * the task that ended last. Undefined for the tasks that the client would have sent.
+ * Returns the task whose worker would have sent this one in Celery. For the body of a chord, that is the header task
+ * that ended last. Returns undefined for the tasks that the client would have sent.
  */
 export function senderOf(view: View, { step, member }: StepMember): StepMember | undefined {
   const { plan } = view;
@@ -38,7 +40,7 @@ function lastBefore(view: View, { outer, inner }: Nesting, member: number): Step
 function lastOf(view: View, step: PlanStep, member: number): StepMember | undefined {
   switch (step.kind) {
     case 'Task': {
-      // `member` may be that of a map further in.
+      // `member` may be that of an inner map.
       const slot = slotAt(view, { step: step.index, member });
       return hasEnded(slotStateAt(view.state.slots, slot)) ? placeOfSlot(view.state.maps, slot) : undefined;
     }
@@ -70,7 +72,10 @@ function latestOf(view: View, steps: readonly number[], member: number): StepMem
   return latest(view, steps, (at) => lastOf(view, stepAt(view.plan, steps[at] ?? 0), member));
 }
 
-/** Each task of a wide body asks again, so only so many members at the end of a wide header are compared. */
+/**
+ * Maximum number of members at the end of a wide header that are compared, because each task of a wide body repeats the
+ * search.
+ */
 const mostCompared = 32;
 
 function latest(
@@ -103,7 +108,9 @@ function firstTaskOf(plan: Plan, step: PlanStep): PlanStep | undefined {
 
 const rootIds = new WeakMap<Plan, string | undefined>();
 
-/** Celery's `root_id` for a task of a sent canvas. Undefined if the client gave no id from which it follows. */
+/**
+ * Returns Celery's `root_id` for a task of a sent canvas, or undefined if the client gave no id from which it follows.
+ */
 export function sentRootIdOf(view: View, at: StepMember): string | undefined {
   const { plan } = view;
   if (!rootIds.has(plan)) rootIds.set(plan, rootOfCanvas(plan));
@@ -111,7 +118,7 @@ export function sentRootIdOf(view: View, at: StepMember): string | undefined {
   for (let each = at; ;) {
     const own = sentMessageOf(plan, each)?.rootId;
     if (own === undefined || own === root) return root;
-    // A worker gives its own root to the tasks that it sends, whatever their options say.
+    // A Celery worker passes its own root id to the tasks that it sends, whatever their options say.
     const sender = senderOf(view, each);
     if (sender === undefined) return own;
     each = sender;

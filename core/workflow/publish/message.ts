@@ -1,3 +1,6 @@
+// Builds the Celery task message that the engine publishes for a due step, and derives the task ids of a run's
+// attempts. An encoded id contains the run, round, step, member and attempt, so that a result can be traced back to its
+// state slot.
 import { isoOf } from '#core/base/iso-date.ts';
 import { encodeTaskId, type TaskId } from '#core/base/task-id.ts';
 import { isLoneErrback } from '#core/canvas/members.ts';
@@ -32,22 +35,22 @@ export interface RunIdentity {
   readonly roundsAt: readonly number[];
 }
 
-/** The form that messages for a queue have. */
+/** How messages are built for one queue. */
 export interface MessageForm {
-  /** The queue's name on the wire. */
+  /** The queue's name in the broker. */
   readonly queue: string;
   /**
    * Whether unmodified Celery workers may take from the queue. If so, errbacks are sent inside a carrier
    * (`core/celery/carrier.ts`).
    */
   readonly carriesErrbacks: boolean;
-  /** A longer result goes to the value store, and travels on as a reference. Absent: every result travels itself. */
+  /** A longer result goes to the value store, and is passed by reference. If absent, every result is passed inline. */
   readonly valuesAbove?: number;
   /** The result becomes part of a list, and goes to the value store if that list is too long. */
   readonly join?: Join;
-  /** The room in a header for the ids of what follows a task. Absent: none. */
+  /** Maximum size in a header of the ids of what follows a task. If absent, they are left out. */
   readonly mostChildrenBytes?: number;
-  /** Names the place of an attempt in the trace of the run. Absent: nobody collects traces. */
+  /** Provides the trace context of an attempt within the trace of the run. Absent if tracing is off. */
   readonly trace?: { headersOf(id: TaskId): TraceHeaders };
 }
 
@@ -69,7 +72,7 @@ export interface AttemptPlace extends StepMember {
   readonly attempt: number;
 }
 
-/** The id of an attempt in the current round. */
+/** Returns the encoded id of an attempt in the current round. */
 export function taskIdOf(run: Pick<RunIdentity, 'run48' | 'round'>, { step, member, attempt }: AttemptPlace): TaskId {
   return encodeTaskId({ run48: run.run48, round: run.round, step, member, attempt, kind: 'Message' });
 }
@@ -80,24 +83,30 @@ export function endedTaskId(run: RunIdentity, at: StepMember, slot: Slot): TaskI
   return taskIdOf({ run48: run.run48, round }, { ...at, attempt: slot.attempt });
 }
 
-/** Whether the message of the attempt that a slot records has the id that a Celery client gave. */
+/** Whether the message of the attempt that a slot records has the client id. */
 export function hasGivenId(run: RunIdentity, { given, attempt, state, atTicks }: Slot): boolean {
   return given === true && attempt === 0 && (hasEnded(state) ? roundAt(run, atTicks) : run.round) === 0;
 }
 
-/** Like `endedTaskId`, but the id that the attempt has on the wire and in logs, if status has room for it. */
+/**
+ * Like `endedTaskId`, but returns the id that the attempt has in the broker and in logs, unless that is too long for
+ * status.
+ */
 export function shownIdOf(run: RunIdentity, plan: Plan, at: StepMember, slot: Slot): string {
   const givenId = hasGivenId(run, slot) ? givenIdOf(plan, at) : undefined;
   return givenId !== undefined && givenId.length <= 255 ? givenId : endedTaskId(run, at, slot);
 }
 
-/** The round that ran at a moment. */
+/** Returns the round that was running at a given time. */
 function roundAt({ round, roundsAt }: RunIdentity, ticks: number): number {
   const before = roundsAt.filter((begin) => begin <= ticks).length;
   return Math.min(round, before);
 }
 
-/** The id of an attempt's message. A carried errback has the carrier's, but its result comes under `taskIdOf`. */
+/**
+ * Returns the id of an attempt's message. An errback in a carrier has the carrier's id, but its result is stored under
+ * `taskIdOf`.
+ */
 export function messageIdOf(
   run: RunIdentity,
   at: StepMember,
@@ -110,19 +119,19 @@ function carrierIdOf(run: RunIdentity, { step, member, attempt }: AttemptPlace):
   return encodeTaskId({ run48: run.run48, round: run.round, step, member, attempt, kind: 'Carrier' });
 }
 
-/** Under this id the engine stores the outcome of the whole run, so that `AsyncResult` finds it. */
+/** Returns the id under which the engine stores the outcome of the whole run, so that `AsyncResult` finds it. */
 export function rootIdOf(run: RunIdentity): TaskId {
   return taskIdOf(run, { step: 0, member: 0, attempt: 0 });
 }
 
-/** A due step, for which a message is made. */
+/** A due step for which a message is built. */
 export interface DueMessage {
   readonly step: TaskStep;
   readonly member: number;
   readonly call: DueCall;
-  /** By the clock of the run's Redis. */
+  /** The current time, by the clock of the run's Redis. */
   readonly nowMs: number;
-  /** The id that a Celery client gave, if the message is to have it. */
+  /** The client id, if the message is to have it. */
   readonly givenId?: string | undefined;
 }
 
@@ -143,13 +152,13 @@ export function messageFor(
   const failedId = endedTaskId(run, failed, slot);
   const ids = { failedId: givenIdOf(view.plan, failed) ?? failedId, rootId: common.rootId ?? rootIdOf(run) };
   const errback = { plan: view.plan, step, member, own: call.own, failed, ...ids };
-  // A carrier cannot say how its errback ended, so an errback that other steps wait for is a task of its own.
+  // A carrier cannot report how its errback ended, so an errback that other steps wait for is sent as a plain task.
   if (!form.carriesErrbacks || !isLoneErrback(step)) {
     const { headers = [], ...told } = plainErrback(errback, { isForCelery: form.carriesErrbacks });
     const marked = { ...common, headers: new Map([...(common.headers ?? []), ...headers]) };
     return plain(taskIdOf(run, own), told, marked, due.givenId);
   }
-  // A client may forget what is stored under an id that it gave.
+  // A client may delete what is stored under a client id, with `forget()`.
   if (!slot.given && staysStored(slot.state, failed.failure))
     return carried(run, { errback, own, storedId: failedId }, common);
   const id = carrierIdOf(run, { ...failed, attempt: slot.attempt });
@@ -210,12 +219,12 @@ function staysStored(state: SlotState, failure: Failure): boolean {
 
 /*
  * A carrier reads the failure from the result store. Where no worker stored it, or where it may be replaced, the engine
- * stores it under the carrier id of the failed attempt. The task's own id would not do: a SUCCESS there, from a late
+ * stores it under the carrier id of the failed attempt. The task's own id is unsafe: a SUCCESS there, from a late
  * worker or with a result that was too large, would make the carrier publish the failed task again.
  */
 
 type Common = Omit<TaskMessageDraft, 'id' | 'task' | 'argsText' | 'kwargsText'> & {
-  /** Workers of 0.3.0 must refuse the message. */
+  /** Workers of 0.3.0 must reject the message. */
   readonly isNew: boolean;
 };
 
@@ -233,14 +242,17 @@ interface Carried {
 
 function carried(run: RunIdentity, { errback, own, storedId }: Carried, common: Common): StepMessage {
   const call = carriedErrback(errback, { storedId, handlerId: taskIdOf(run, own), queue: common.queue });
-  // A carrier has no `expires`: a worker would report that it expired under an id that nobody reads. The engine takes
-  // the message back in time instead.
+  // A carrier has no `expires`: a worker would report its expiry under an id that nobody reads. The engine withdraws
+  // the message in time instead.
   const { expires: _expires, ...rest } = common;
   const draft = { ...rest, id: carrierIdOf(run, own), ...call, ignoreResult: true };
   return { message: encodeTaskMessage(withMarkedValues(draft, common)), carried: true };
 }
 
-/** Celery's `parent_id`: the task that gave the input, or for an errback the one that failed. Null if it is no task. */
+/**
+ * Returns Celery's `parent_id`: the task that provided the input, or for an errback the one that failed. Null if that
+ * is not a task.
+ */
 function parentOf(
   run: RunIdentity,
   { plan, state }: Pick<RunView, 'plan' | 'state'>,

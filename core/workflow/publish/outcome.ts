@@ -1,3 +1,5 @@
+// Builds the outcome that `finally` tasks receive as their first argument: the run's final state, its reason, and the
+// ids of the failed tasks.
 import type { RunOutcome } from './call.ts';
 import { endingOf } from '../evaluate/ending.ts';
 import type { RunView } from '../evaluate/run-view.ts';
@@ -6,10 +8,10 @@ import { forEachSlot } from '../state/layout.ts';
 import { endedTaskId, type RunIdentity } from './message.ts';
 import { hasEnded, readSlot, slotStateAt } from '../state/slots.ts';
 
-/** The most ids of failed tasks that `finally` tasks get. */
+/** Maximum number of failed task ids in an outcome. */
 const toldFailures = 100;
 
-/** How a run ended. Before its root has ended: the outcome that it would have now. */
+/** If the root has not ended yet, returns the outcome that the run would have now. */
 export function outcomeOf(run: RunIdentity, view: RunView): RunOutcome {
   const { cancelled } = view.state;
   const root = view.evaluation.states[0] ?? 'Waiting';

@@ -1,3 +1,5 @@
+// Builds the message headers for a task with `stream` (receive lists item by item) or `binary` (return bytes and arrays
+// in binary), and detects messages that old workers cannot handle.
 import { entries } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import type { Argument, Plan, TaskStep } from '#core/canvas/plan.ts';
@@ -6,7 +8,7 @@ import { hasReference } from '#core/celery/large-value.ts';
 import { streamHeader } from '#core/celery/streamed-arguments.ts';
 import type { Call } from './call.ts';
 
-/** The headers that carry `stream` and `binary` of a step to its worker. */
+/** Returns no headers for a task that has neither option. */
 export function valueHeadersOf(plan: Plan, step: TaskStep, call: Call): readonly (readonly [string, JsonText])[] {
   const headers: [string, JsonText][] = [];
   const map = plan.steps[step.parent];
@@ -30,10 +32,16 @@ function hasBinaryStep(plan: Plan): boolean {
   return has;
 }
 
-/** No JSON that a user wrote has a tab outside of its strings. */
+/**
+ * A placeholder for a `$result` reference. It is unambiguous, because no JSON from a user has a tab outside its
+ * strings.
+ */
 const result = '[\t]';
 
-/** What comes in, unless it is unpacked, and each argument that is a `$result` as a whole. */
+/**
+ * Returns the positions and names of the streamed arguments: the input, unless it is unpacked, and each argument that
+ * consists of one `$result`.
+ */
 function streamedPlaces(plan: Plan, step: TaskStep, call: Call): readonly (number | string)[] {
   const { input, args, kwargs, immutable, byMember } = step;
   const map = input.from === 'Item' ? plan.steps[input.map] : undefined;

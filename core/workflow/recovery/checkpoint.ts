@@ -1,3 +1,5 @@
+// Encodes and decodes the checkpoint in a Workflow's status: a compact copy of which steps have ended and how, without
+// results. The operator resumes from it if Redis has lost the run.
 import { decodeBase64Url, encodeBase64Url } from '#core/base/base64url.ts';
 import { limits } from '#core/base/limits.ts';
 import { PackedNumbers, UnpackedNumbers, UnpackError } from '#core/base/packed-numbers.ts';
@@ -15,16 +17,13 @@ import {
   unpackMaps,
 } from './packed-maps.ts';
 
-/**
- * What status keeps of a run, for an operator that finds nothing of the run in Redis: which slots had ended and how,
- * but no results. It is checked like everything else that people can edit.
- */
+/** A decoded checkpoint. It is validated like everything else that people can edit. */
 export interface Checkpoint {
   readonly rev: number;
   readonly round: number;
   /** When rounds 1, 2, … began, in ticks since the run began. */
   readonly roundsAt: readonly number[];
-  /** The value of `spec.retryFailed` that the latest round answered. */
+  /** The value of `spec.retryFailed` for which the latest round was started. */
   readonly retried: number;
   readonly planVersion: number;
   /** The first eight hex digits of the frozen spec's digest. */
@@ -33,38 +32,42 @@ export interface Checkpoint {
   readonly begunAtMs: number;
   readonly maps: ExpandedMaps;
   /**
-   * Slots that had ended keep their state, their attempt and whether they were hits. Their time is the beginning of the round in which they ended.
-   * All other slots are zero.
+   * Slots that had ended keep their state, their attempt and whether they were cache hits. Their time is the start of
+   * the round in which they ended. All other slots are zero.
    */
   readonly slots: Slots;
 }
 
-/** The run from which a checkpoint is made, with its whole digest. */
+/** The run from which a checkpoint is made, with its full digest. */
 export interface CheckpointSource extends Omit<Checkpoint, 'digestStart'> {
   readonly uid: string;
   readonly digest: string;
 }
 
-/** Only a run with inner maps, or with groups, has a later version. Releases that do not know these refuse it. */
+/**
+ * Only a run with inner maps, or with item groups, needs a later format version. Releases that do not know those reject
+ * it.
+ */
 const [usualVersion, nestedVersion, groupedVersion] = [2, 3, 4];
 const mostBytes = Math.floor((limits.checkpointBytes * 3) / 4);
 const mostRounds = 4096;
 const cancelWords: readonly Cancelled[] = ['', 'Cancelled', 'DeadlineExceeded'];
 
 /**
- * The lowest number of an ended state. The word for a slot is its state's number less 15, so that three bits hold it,
- * or 0 if it has not ended.
+ * The lowest number of an ended state. The end code of a slot is its state's number minus 15, so that it fits in three
+ * bits, or 0 if it has not ended.
  */
 const firstEndedState = 16;
-/** The number of words for each round. A slot is written as `round * words + word`. */
+/** The number of end codes for each round. A slot is written as `round * codesPerRound + endCode`. */
 const words = 8;
-/** The word for a task that succeeded by the cache. Releases that refuse it also refuse a spec with `cache`. */
+/** The end code of a cache hit. Releases that reject it also reject a spec with `cache`. */
 const hitWord = 7;
 const checksumBytes = 4;
 
-/** Undefined when it would be larger than `limits.checkpointBytes`. */
+/** Returns undefined if the checkpoint would be larger than `limits.checkpointBytes`. */
 export function encodeCheckpoint(run: CheckpointSource): string | undefined {
-  // Hits among other successes take room. To go on matters more than to know them.
+  // Cache hits among other successes compress badly. Being able to resume matters more, so they are dropped if
+  // necessary.
   return encoded(run, true) ?? (hasHits(run.slots) ? encoded(run, false) : undefined);
 }
 
@@ -113,7 +116,10 @@ function addSlots(numbers: PackedNumbers, run: CheckpointSource, keepsHits: bool
   packCodes(numbers, attempts);
 }
 
-/** Undefined for any text that `encodeCheckpoint` did not write for this Workflow. Never throws, and is bounded. */
+/**
+ * Returns undefined for any text that `encodeCheckpoint` did not write for this Workflow. Never throws, and its work is
+ * bounded.
+ */
 export function decodeCheckpoint(text: string, uid: string): Checkpoint | undefined {
   const bytes = text.length > limits.checkpointBytes ? undefined : decodeBase64Url(text);
   if (bytes === undefined) return undefined;
@@ -190,7 +196,7 @@ function withoutChecksum(bytes: Uint8Array, uid: string): Uint8Array {
 
 /**
  * FNV-1a over the Workflow's UID and the bytes, so that a checkpoint is valid for one Workflow only. It protects
- * against mistakes, not against intent.
+ * against mistakes, not against tampering.
  */
 function checksumOf(uid: string, bytes: ArrayLike<number>): readonly number[] {
   let hash = 0x811c9dc5;

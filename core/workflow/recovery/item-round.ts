@@ -1,3 +1,5 @@
+// Starts a new round of an ended run with `retryItems`: the failed items of maps run again, even if their failure was
+// tolerated, and so does every step after them.
 import { maxRound } from '#core/base/task-id.ts';
 import { membersOf, sideBySideOf } from '#core/canvas/members.ts';
 import { stepAt, type ChordStep, type GroupStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
@@ -13,14 +15,14 @@ import { newRoundSlots, nextRoundAt } from './new-round.ts';
 
 export interface AskedRound {
   readonly nowTicks: number;
-  /** The value of `retryFailed` that the round answers. */
+  /** The value of `retryFailed` for which the round is started. */
   readonly retried: number;
 }
 
 /**
- * A run that has ended, in a new round with `retryItems`. Besides what `newRoundSlots` renews, all that failed within a
- * map runs again, also if that was allowed, and so does everything after it. A later map begins anew, because its list
- * may be another. `advance` cannot undo a map, so the whole run is written. Undefined when no further round is possible.
+ * Returns the run in its new round, or undefined if no further round is possible. It resets those slots in addition to
+ * the ones that `newRoundSlots` resets. A later map is expanded again, because its list may differ. `advance` cannot
+ * undo an expansion, so the whole run is written.
  */
 export function itemRound(view: RunView, known: StoredRun, { nowTicks, retried }: AskedRound): StoredRun | undefined {
   const { plan, state } = view;
@@ -40,11 +42,14 @@ interface Search {
   readonly plan: Plan;
   readonly state: Pick<RunState, 'slots' | 'maps'>;
   readonly cleared: number[];
-  /** Slots of maps that lose their members. */
+  /** Slots of maps whose members are deleted. */
   readonly folded: Set<number>;
 }
 
-/** Finds what runs again within an element. Returns whether there is any: the element may then end in another way. */
+/**
+ * Collects what runs again within an element. Returns whether there is any, in which case the element may end
+ * differently.
+ */
 function renew(search: Search, at: StepMember): boolean {
   const { plan, state } = search;
   const step = stepAt(plan, at.step);
@@ -83,7 +88,7 @@ function renewSideBySide(search: Search, step: GroupStep | ChordStep, member: nu
   return renewed.size > 0;
 }
 
-/** `isLater`: the element comes after one that runs again. */
+/** `isLater` says that the element comes after one that runs again. */
 function visit(search: Search, at: StepMember, isLater: boolean): boolean {
   if (isLater) clearWhole(search, at);
   return isLater || renew(search, at);

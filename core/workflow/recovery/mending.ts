@@ -1,3 +1,5 @@
+// Repairs the stored state of a run whose results are partly lost: resets the finished tasks whose results are still
+// needed, so that they run again, and deletes the members of maps that must be expanded again.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { RunHead, StoredRun } from '../state/advance.ts';
 import { slotCount } from '../state/layout.ts';
@@ -7,7 +9,7 @@ import type { RunState } from '../state/run-state.ts';
 import { encodeSlot, hasEnded, readSlot, slotBytes, slotStateAt, type Slots } from '../state/slots.ts';
 import { endOf, mapsWithin, type ExpandedMap } from '../state/expanded-map.ts';
 
-/** The stored data of a run, while it is repaired. */
+/** A mutable copy of a run's stored data, for use while it is repaired. */
 export interface Draft {
   slots: Slots;
   readonly kept: Map<number, KeptText>;
@@ -18,7 +20,7 @@ export function draftOf(plan: Plan, run: StoredRun): Draft {
   return { slots: wholeSlots(plan, run), kept: new Map(run.kept), maps: new Map(run.maps) };
 }
 
-/** The slots of a run at their full length. */
+/** Returns the slots of a run, padded with zeros to their full length. */
 export function wholeSlots(plan: Plan, { slots, maps }: Pick<StoredRun, 'slots' | 'maps'>): Slots {
   const whole = new Uint8Array(slotCount(plan, maps) * slotBytes);
   whole.set(slots.subarray(0, whole.length));
@@ -29,13 +31,13 @@ export interface Again extends Pick<RunHead, 'cancelled' | 'begunAtMs'> {
   /** Whether the run stays in its round. Then a task that runs again needs a new attempt to get a new id. */
   readonly isSameRound: boolean;
   readonly nowTicks: number;
-  /** Slots of finished tasks that run again in any case. */
+  /** Slots of finished tasks that must run again in any case. */
   readonly lost: Iterable<number>;
 }
 
 /**
- * Resets finished tasks until every needed value is there or will be made. Returns how many. In a cancelled run nothing
- * runs again, so none is reset.
+ * Resets finished tasks until every needed value is present or will be recomputed. Returns how many were reset. In a
+ * cancelled run nothing runs again, so none is reset.
  */
 export function runMissingAgain(plan: Plan, draft: Draft, again: Again): number {
   if (again.cancelled !== '') return 0;
@@ -72,7 +74,9 @@ function resetTasks(draft: Draft, finished: Iterable<number>, isSameRound: boole
   return count;
 }
 
-/** Deletes the members of maps, which are expanded again later. Returns how many of their tasks had succeeded. */
+/**
+ * Deletes the members of maps, so that they are expanded again later. Returns how many of their tasks had succeeded.
+ */
 export function foldMaps(plan: Plan, draft: Draft, folded: ReadonlySet<number>): number {
   if (folded.size === 0) return 0;
   let count = 0;

@@ -1,3 +1,5 @@
+// After Redis has lost results of a run, finds the finished tasks that must run again: those whose result is gone and
+// is still needed by a step that has not ended. `repair.ts` resets them.
 import { membersOf } from '#core/canvas/members.ts';
 import { limits } from '#core/base/limits.ts';
 import {
@@ -18,11 +20,14 @@ import type { RunState } from '../state/run-state.ts';
 import { holdsOnce, runsOnce } from '../state/runs-once.ts';
 import { isInFlight, readSlot, slotStateAt } from '../state/slots.ts';
 
-/** What has to run again because a step that has not ended needs its value, and the value is lost. */
+/** What must be redone to restore the lost values. */
 export interface MissingValues {
-  /** Slots of finished tasks. */
+  /** Slots of finished tasks that must run again. */
   readonly again: ReadonlySet<number>;
-  /** Slots of maps whose list has to be made again. Their members are deleted, because the new list may have another length. */
+  /**
+   * Slots of maps whose list must be recomputed. Their members are deleted, because the new list may have another
+   * length.
+   */
   readonly folded: ReadonlySet<number>;
   /** Slots of tasks that were scheduled or sent, and whose arguments are lost. */
   readonly callLost: ReadonlySet<number>;
@@ -31,8 +36,9 @@ export interface MissingValues {
 export interface MissingContext {
   readonly nowTicks: number;
   /**
-   * Whether the run stays in its round. Then tasks in flight need nothing, because they have been called, and a result
-   * that was lost too often is given up. The result of a task that must run only once is always given up.
+   * Whether the run stays in its round. Then tasks in flight need nothing, because they already have their arguments,
+   * and a result that was lost too often is not recomputed. The result of a task that must run only once is never
+   * recomputed.
    */
   readonly isSameRound: boolean;
 }
@@ -45,13 +51,16 @@ interface Search {
   readonly states: Evaluation['states'];
   readonly again: Set<number>;
   readonly folded: Set<number>;
-  /** Whether an element's value is there, by slot, for those that were asked about. */
+  /** Memoizes whether an element's value is available, by slot. */
   readonly answers: Map<number, boolean>;
 }
 
-/** Finds missing values of a run as it stands. Tasks that run again may need more: call it again after the reset. */
+/**
+ * Finds the missing values in the current state. Tasks that run again may need further ones, so call it again after the
+ * reset.
+ */
 export function missingValues(plan: Plan, state: RunState, { nowTicks, isSameRound }: MissingContext): MissingValues {
-  // Every condition counts as true here, because what may run has to be prepared for.
+  // Every condition counts as true here, because any step that may run needs its inputs.
   const { states, stage } = evaluate(plan, state, { nowTicks, judge: () => 'Holds' });
   const found = { again: new Set<number>(), folded: new Set<number>(), answers: new Map<number, boolean>() };
   const search: Search = { plan, state, isSameRound, states, ...found };
@@ -70,7 +79,7 @@ export function missingValues(plan: Plan, state: RunState, { nowTicks, isSameRou
   return { again: search.again, folded: search.folded, callLost };
 }
 
-/** Looks for what an unfinished composite needs: the values for its condition, and for a map its list. */
+/** Checks what an unfinished composite needs: the values for its condition, and for a map its list. */
 function askElement(search: Search, step: PlanStep, { member, at }: { member: number; at: number }): void {
   if (isOver(search.states[at] ?? 'Waiting')) return;
   hasCondition(search, step, member);
@@ -79,7 +88,7 @@ function askElement(search: Search, step: PlanStep, { member, at }: { member: nu
   askFolded(search, step, member);
 }
 
-/** Looks for what a map that has not begun will need. Nothing in it has ended, but it may name steps outside. */
+/** Checks what an unexpanded map will need. Nothing in it has ended, but it may reference steps outside. */
 function askFolded(search: Search, { each, width }: MapStep, member: number): void {
   for (const step of search.plan.steps.slice(each, each + width)) {
     const named = [...namedBy(step), ...(step.kind === 'Task' ? fedBy(step) : [])];
@@ -93,12 +102,15 @@ function namedBy(step: PlanStep): readonly number[] {
   return namedValuesOf(step).map((named) => named.step);
 }
 
-/** The step whose result a task takes. For the members of a wide group that a client sent, it is outside the map. */
+/**
+ * Returns the step whose result a task takes. For the members of a wide group that a client sent, it is outside the
+ * map.
+ */
 function fedBy({ immutable, input }: TaskStep): readonly number[] {
   return !immutable && input.from === 'Step' ? [input.step] : [];
 }
 
-/** Whether the value of an element is there. If not, the tasks that make it are noted. */
+/** Whether the value of an element is available. If not, the tasks that produce it are collected. */
 function hasValue(search: Search, index: number, member: number): boolean {
   const { plan, state, answers } = search;
   const at = slotOf(plan, state.maps, index, member);
@@ -212,7 +224,7 @@ function hasItems(search: Search, map: PlanStep, member: number): boolean {
   return false;
 }
 
-/** Asks for every one, even after one is missing, so that all missing values are noted. */
+/** Like `every`, but does not stop at the first missing value, so that all of them are collected. */
 function areThere<T>(all: readonly T[], isThere: (each: T) => boolean): boolean {
   return all.filter((each) => !isThere(each)).length === 0;
 }

@@ -1,3 +1,5 @@
+// Computes the state slots with which an ended run starts its next round after `retryFailed`: whatever did not succeed
+// is reset, and whatever succeeded is kept.
 import { sideBySideOf } from '#core/canvas/members.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
 import { hasBegun } from '../decide/cleared-by-task.ts';
@@ -11,16 +13,16 @@ import { hasEnded, slotBytes, slotStateAt, type Slots } from '../state/slots.ts'
 import type { StepMember } from '../state/expanded-map.ts';
 
 /**
- * When the next round begins: one tick after everything that has happened, so that the time at which a task ended tells
- * its round. What ended in the present tick belongs to the round before.
+ * Returns when the next round begins: one tick after everything that has happened, so that a task's end time determines
+ * its round. What ended in the current tick belongs to the previous round.
  */
 export function nextRoundAt({ roundsAt }: Pick<RunHead, 'roundsAt'>, nowTicks: number): number {
   return Math.max(nowTicks, roundsAt.at(-1) ?? 0) + 1;
 }
 
 /**
- * The slots for the next round of a run that has ended. What failed, was lost or was cancelled waits again, and so do
- * `finally` and the handlers of every element that runs again. What succeeded stays.
+ * Resets what failed, was lost or was cancelled, along with `finally` and the handlers of every element that runs
+ * again.
  */
 export function newRoundSlots(view: RunView): Slots {
   const slots = view.state.slots.slice();
@@ -32,11 +34,14 @@ export function newRoundSlots(view: RunView): Slots {
 interface Renewal {
   readonly view: RunView;
   readonly slots: Slots;
-  /** Whether a cancel ended something within an element, by slot. */
+  /** Memoizes whether a cancel ended something within an element, by slot. */
   readonly held: Map<number, boolean>;
 }
 
-/** `isUnsettled`: the members beside this one have not all ended well, so a failure that `maxFailures` allowed runs again. */
+/**
+ * Resets an element unless it is done. `isUnsettled` says that its siblings are not all done, so a failure that
+ * `maxFailures` tolerated runs again too.
+ */
 function renew(renewal: Renewal, at: StepMember, isUnsettled: boolean): void {
   const { view, slots } = renewal;
   const step = stepAt(view.plan, at.step);
@@ -50,7 +55,10 @@ function renew(renewal: Renewal, at: StepMember, isUnsettled: boolean): void {
   renewMembers(renewal, step, at.member);
 }
 
-/** The null of a failure that `maxFailures` allowed stays if a chord's body or another member may have used it. */
+/**
+ * A failure that `maxFailures` tolerated is not reset if a chord's body or another member may have used its null
+ * result.
+ */
 function renewMembers(renewal: Renewal, step: PlanStep, member: number): void {
   const { view } = renewal;
   const isSettled =
@@ -62,7 +70,7 @@ function renewMembers(renewal: Renewal, step: PlanStep, member: number): void {
   }
 }
 
-/** The members on which a member depends that has begun, directly or through others. */
+/** Returns the members on which a member that has started depends, directly or transitively. */
 function usedMembers({ plan, state }: RunView, step: PlanStep, member: number): ReadonlySet<number> {
   const used = new Set<number>();
   if (!('order' in step) || step.maxFailures === undefined) return used;
@@ -73,7 +81,7 @@ function usedMembers({ plan, state }: RunView, step: PlanStep, member: number): 
   return used;
 }
 
-/** A handler is called anew from its first task on, whatever it did in the round before. */
+/** Resets a handler completely. It is called again from its first task on, whatever it did in the previous round. */
 function clearWhole(renewal: Renewal, at: StepMember): void {
   const { view, slots } = renewal;
   const step = stepAt(view.plan, at.step);
@@ -86,7 +94,7 @@ function handlersOf({ links, linkErrors }: PlanStep, member: number): readonly S
 }
 
 /**
- * Whether a cancel ended something within an element. The element itself may be done all the same, if it contains one
+ * Whether a cancel ended something within an element. The element itself may be done nevertheless, if it contains one
  * with `onFailure: Continue`.
  */
 function holdsCancelled(renewal: Renewal, step: PlanStep, member: number): boolean {
@@ -105,7 +113,7 @@ function holdsCancelled(renewal: Renewal, step: PlanStep, member: number): boole
   return holds;
 }
 
-/** The direct members of an element. A map that has not begun has none yet. */
+/** Returns the direct members of an element. An unexpanded map has none yet. */
 function innerOf({ plan, state }: RunView, step: PlanStep, member: number): readonly StepMember[] {
   const { count, at } = membersAt(plan, state.maps, { step: step.index, member });
   return Array.from({ length: count }, (_, nth) => at(nth));

@@ -1,9 +1,11 @@
+// Serializes the layout of a run's expanded maps (where their members have their state slots) for the checkpoint in a
+// Workflow's status.
 import { decodeBase64Url, encodeBase64Url } from '#core/base/base64url.ts';
 import { UnpackError, type PackedNumbers, type UnpackedNumbers } from '#core/base/packed-numbers.ts';
 import { endOf, mapsInOrder, type ExpandedMap, type ExpandedMaps } from '../state/expanded-map.ts';
 import { decodeGroups } from '../state/item-groups.ts';
 
-/** More slots than any run has. No operator wrote a text that claims more. */
+/** More slots than any run has. A checkpoint that claims more is corrupt. */
 export const mostSlots = 2 ** 21;
 
 /** Writes each map as four numbers. */
@@ -25,9 +27,9 @@ const [backwards, irregular, flags] = [1, 2, 4];
 const none: ExpandedMap = { base: 0, count: 0, width: 0 };
 
 /**
- * For runs with inner maps, which may be thousands. Most take two bytes: the distance from the slot of the map before,
- * and the count. Only an irregular one has base and width, because its members do not follow those before, or are of
- * another width.
+ * A more compact form for runs with inner maps, of which there may be thousands. Most take two bytes: the distance from
+ * the slot of the previous map, and the count. Only an irregular map also has base and width, because its members do
+ * not follow those of the previous one, or have another width.
  */
 export function packManyMaps(numbers: PackedNumbers, maps: ExpandedMaps): void {
   numbers.add(maps.size);
@@ -57,7 +59,7 @@ export function unpackManyMaps(numbers: UnpackedNumbers): ExpandedMaps {
   return maps;
 }
 
-/** Writes the groups of each map with their length, which is 0 for a map without groups. */
+/** Writes the item groups of each map with their length, which is 0 for a map without groups. */
 export function packGroups(numbers: PackedNumbers, maps: ExpandedMaps): void {
   for (const slot of mapsInOrder(maps)) {
     const bytes = decodeBase64Url(maps.get(slot)?.groups ?? '') ?? [];
@@ -66,7 +68,7 @@ export function packGroups(numbers: PackedNumbers, maps: ExpandedMaps): void {
   }
 }
 
-/** The maps of `unpackManyMaps` with their groups. */
+/** Adds the item groups to the maps from `unpackManyMaps`. */
 export function unpackGroups(numbers: UnpackedNumbers, maps: ExpandedMaps): ExpandedMaps {
   const grouped = new Map(maps);
   for (const [slot, map] of maps) {

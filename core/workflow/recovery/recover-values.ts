@@ -1,3 +1,5 @@
+// Recovers a run of which Redis has lost only results, while its state slots are intact. Results that the operator
+// still has in memory are written back, and tasks whose results are gone but still needed run again.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { forEachTaskSlot } from '../state/layout.ts';
@@ -8,17 +10,16 @@ import { isSameMember } from '../state/expanded-map.ts';
 
 export interface ValueLoss {
   readonly nowTicks: number;
-  /** The run as the operator that drove it remembers it. Results that are still in its memory are written back. */
+  /** The operator's in-memory copy of the run. Results that it still has are written back. */
   readonly remembered?: StoredRun | undefined;
-  /** Slots of tasks whose results are known to be lost. Default: every result is looked for that is needed. */
+  /** Slots of tasks whose results are known to be lost. By default, every needed result is checked. */
   readonly lost?: ReadonlySet<number>;
 }
 
 /**
- * Repairs a run that lost nothing but results. Tasks whose results are still needed, and that nobody remembers, run
- * again in the same round, each at most `limits.lostAttempts` times. If that changes the list of a map, the run goes on
- * in a new round instead, because the map's new members would get the ids of others. Undefined when nothing is missing,
- * or when no further round is possible.
+ * Tasks run again in the same round, each at most `limits.lostAttempts` times. If that changes the list of a map, the
+ * run continues in a new round instead, because the map's new members would reuse the ids of the old ones. Returns
+ * undefined if nothing is missing, or if no further round is possible.
  */
 export function recoverValues(
   plan: Plan,
@@ -36,7 +37,7 @@ export function recoverValues(
   return { run: { ...known, ...draft, head }, runAgain, sentAgain: 0 };
 }
 
-/** Whether any result is missing that should be kept. A quick check, because most runs need no closer look. */
+/** Whether any result is missing that should be retained. A quick check, because most runs need no full search. */
 function lacksResults(plan: Plan, { slots, kept, maps }: StoredRun): boolean {
   let lacks = false;
   forEachTaskSlot(plan, maps, ({ valueWanted }, _member, at) => {
@@ -45,11 +46,11 @@ function lacksResults(plan: Plan, { slots, kept, maps }: StoredRun): boolean {
   return lacks;
 }
 
-/** Writes back remembered results, of tasks whose slots have not changed since. Returns how many. */
+/** Writes back the in-memory results of tasks whose slots have not changed since. Returns how many. */
 function putResultsBack(draft: Draft, remembered: StoredRun): number {
   let count = 0;
   for (const [at, text] of remembered.kept) {
-    // A number stands for a text that was only in the store, and is lost with it.
+    // A number is only the length of a text that was never fetched, so that text is lost with the store.
     if (typeof text === 'number' || draft.kept.has(at) || !isSameSlot(draft.slots, remembered.slots, at)) continue;
     if (!isSameMember(at, draft.maps, remembered.maps)) continue;
     draft.kept.set(at, text);
@@ -58,7 +59,10 @@ function putResultsBack(draft: Draft, remembered: StoredRun): number {
   return count;
 }
 
-/** A run that lost data, as an operator remembers it. Texts that only the store had are kept if it still has them. */
+/**
+ * Merges the operator's in-memory copy of a run that lost data with what Redis still has. A text that was never fetched
+ * survives only if the store still has it.
+ */
 export function withWhatIsLeft(known: StoredRun, found: StoredRun | undefined): StoredRun {
   const kept = new Map(known.kept);
   for (const [at, text] of known.kept) {

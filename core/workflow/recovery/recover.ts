@@ -1,3 +1,6 @@
+// Decides how a run continues after Redis has lost its state. It rebuilds the run from the operator's memory, or from
+// the checkpoint in the Workflow's status and what is left in Redis, and starts a new round in which unfinished tasks
+// are sent again.
 import { maxRound } from '#core/base/task-id.ts';
 import { planVersion, type MapStep, type Plan } from '#core/canvas/plan.ts';
 import type { RunHead, StoredRun } from '../state/advance.ts';
@@ -18,21 +21,21 @@ import {
   type ExpandedMaps,
 } from '../state/expanded-map.ts';
 
-/** A run after loss of data, as it is written back and goes on, and what the loss costs. */
+/** The run to write back after a data loss, and what the loss costs. */
 export interface RecoveredRun {
   readonly run: StoredRun;
   /** Tasks that had been sent and had not finished. Nobody knows where their messages are, so they are sent again. */
   readonly sentAgain: number;
-  /** Tasks that had finished and run again, because their value is needed and lost. */
+  /** Tasks that had finished and run again, because their result is needed and lost. */
   readonly runAgain: number;
-  /** Nothing was lost: the user asked for this round (`item-round.ts`). */
+  /** Nothing was lost: the user requested this round (`retry-items.ts`). */
   readonly isAsked?: true;
 }
 
 /**
- * Continues a run in a new round, from the state that an operator remembers as acknowledged. What ended stays, except
- * in the slots `lost`, whose tasks run again. What was in flight is sent again. Undefined when no further round is
- * possible.
+ * Continues a run in a new round, from the last acknowledged state that an operator has in memory. What has ended stays
+ * ended, except in the slots `lost`, whose tasks run again. What was in flight is sent again. Returns undefined if no
+ * further round is possible.
  */
 export function recoveredRun(
   plan: Plan,
@@ -47,7 +50,7 @@ export function recoveredRun(
   const sentAgain = sendAgain(plan, draft, atTicks);
   const runAgain = runMissingAgain(plan, draft, { ...head, isSameRound: false, nowTicks: atTicks, lost });
   const next = { rev: head.rev + 1, round: head.round + 1, roundsAt: [...head.roundsAt, atTicks] };
-  // Messages in the outbox belong to the round before. Their tasks are sent again.
+  // Messages in the outbox belong to the previous round. Their tasks are sent again.
   return { run: { ...remembered, ...draft, head: { ...head, ...next }, outbox: [] }, sentAgain, runAgain };
 }
 
@@ -67,8 +70,8 @@ export interface FromStatus {
 }
 
 /**
- * Recovers a run that this operator never drove, from status and from what is left in Redis. What has ended according
- * to either of them has ended. Undefined when neither has the run for this plan, or when no further round is possible.
+ * Recovers a run that this operator never drove, from status and from what is left in Redis. A step has ended if either
+ * of them says so. Returns undefined if neither has the run for this plan, or if no further round is possible.
  */
 export function recoverFromStatus(plan: Plan, from: FromStatus): RecoveredRun | undefined {
   const known = knownFromStatus(plan, from);
@@ -117,7 +120,7 @@ function isOfPlan(plan: Plan, checkpoint: Checkpoint, digest: string): boolean {
   return roundsAt.length === round && areApart(plan, maps) && slots.length <= slotCount(plan, maps) * slotBytes;
 }
 
-/** Whether these are maps of the plan, and none of their slots overlap. */
+/** Whether these maps match the plan, and none of their slots overlap. */
 function areApart(plan: Plan, maps: ExpandedMaps): boolean {
   let free = plan.steps.length;
   for (const slot of mapsInOrder(maps)) {
@@ -144,7 +147,7 @@ function stepAround(maps: ExpandedMaps, slot: number): number {
 /** Marks slots of the stored run as ended if they had ended according to status. Only stored results are used. */
 function merged(plan: Plan, stored: StoredRun, remembered: StoredRun): StoredRun {
   const all = new Map([...remembered.maps, ...stored.maps]);
-  // The slot of an inner map means another member if a map around it lies elsewhere in the stored run.
+  // The slot of an inner map refers to another member if an enclosing map is laid out differently in the stored run.
   const both = new Map([...all].filter(([slot]) => stored.maps.has(slot) || isSameMember(slot, all, remembered.maps)));
   const maps = areApart(plan, both) ? both : stored.maps;
   const slots = wholeSlots(plan, { ...stored, maps });
@@ -160,13 +163,14 @@ function mergedHead(stored: RunHead, remembered: RunHead): RunHead {
   const { round, roundsAt, cancelled } = remembered.round >= stored.round ? remembered : stored;
   const rev = Math.max(remembered.rev, stored.rev);
   const retried = Math.max(remembered.retried, stored.retried);
-  // An operator that had not seen the status yet may have created the stored run anew. Times count from the first beginning.
+  // An operator that had not seen the status yet may have created the stored run again. Times count from the original
+  // start.
   return { ...stored, rev, round, roundsAt, cancelled, retried, begunAtMs: remembered.begunAtMs };
 }
 
 /**
- * Makes everything due at once that was in flight: it has waited for its countdown, and its condition was true. Returns
- * how many tasks there are.
+ * Makes every task that was in flight due at once: it has waited for its countdown, and its condition was true. Returns
+ * how many there are.
  */
 function sendAgain(plan: Plan, { slots, maps }: Draft, atTicks: number): number {
   let count = 0;

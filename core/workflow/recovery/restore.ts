@@ -1,7 +1,9 @@
+// The rules of `restore`, the run store's operation that writes a whole run back to a Redis that has lost it. It is
+// fenced, and never overwrites a run of the same or a newer revision.
 import type { StoredRun } from '../state/advance.ts';
 import type { KeptText } from '../state/left-texts.ts';
 
-/** A run as an operator last knew it to be acknowledged, to be written back to a Redis that lost it. */
+/** The last acknowledged state of a run that an operator knows, with the operator's fence. */
 export interface RestoreRequest extends StoredRun {
   readonly fence: number;
 }
@@ -11,18 +13,18 @@ export type RestoreAnswer =
   | { readonly ok: true; readonly rev: number }
   /** Another operator has taken over this shard. */
   | { readonly ok: false; readonly refusal: 'StaleFence'; readonly fence: number }
-  /** The stored run is as new or newer: nothing was lost, or another operator has gone on from it. */
+  /** The stored run is as new or newer: nothing was lost, or another operator has continued it. */
   | { readonly ok: false; readonly refusal: 'StaleRev'; readonly stored: StoredRun };
 
 export interface Restored {
   readonly answer: RestoreAnswer;
-  /** Undefined when the request was refused. Then nothing is written. */
+  /** Undefined when the request was rejected. Then nothing is written. */
   readonly next?: StoredRun;
 }
 
 /**
- * Writes a lost run back, completely or not at all, and only if its store has nothing of it, or an older revision.
- * Where only the length of a text is given, the stored text stays, if there is one.
+ * Writes a lost run back atomically, and only if the store has nothing of it, or an older revision. Where the request
+ * has only the length of a text, the stored text is kept, if there is one.
  */
 export function restore(
   stored: StoredRun | undefined,

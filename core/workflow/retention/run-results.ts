@@ -1,4 +1,6 @@
-// Derives the ids of an ended run's results from its slots alone, so that they can be found after its spec is gone.
+// Lists the task ids under which an ended run has results in the result backend, so that the garbage collector can
+// delete those that are duplicates. The ids are derived from the state slots alone, so they can be found after the
+// run's spec is gone.
 import { endedTaskId, hasGivenId, rootIdOf, taskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { placeOfSlot } from '../state/expanded-map.ts';
@@ -9,9 +11,9 @@ export interface EndedRun extends Pick<StoredRun, 'head' | 'slots' | 'maps'> {
   readonly run48: string;
 }
 
-/** A result that the run may keep a copy of. */
+/** A result of which the run may retain a copy. */
 export interface KeptResult {
-  /** Where the run keeps it (`keptField`). */
+  /** The hash field in which the run retains it (`retainedField`). */
   readonly field: string;
   readonly id: string;
 }
@@ -19,9 +21,9 @@ export interface KeptResult {
 export interface ResultsAtDeletion {
   /** The ids of the last attempts, and that of the outcome. */
   readonly ids: readonly string[];
-  /** Those whose lifetime says how long a client can read results of the run. */
+  /** The ids whose time to live determines how long a client can read results of the run. */
   readonly readable: readonly string[];
-  /** Results that repeat what a Celery client reads under ids of its own. */
+  /** Results that duplicate what a Celery client reads under its client ids. */
   readonly duplicates: readonly string[];
 }
 
@@ -54,7 +56,7 @@ export function duplicatesAtEnd(run: EndedRun): readonly string[] {
     .map(({ id }) => id);
 }
 
-/** `hasClientOutcome`: whether the client of a canvas has the outcome under its own id. */
+/** `hasClientOutcome` says whether the client of a canvas has the outcome under its own id. */
 export function resultsAtDeletion(run: EndedRun, hasClientOutcome: boolean): ResultsAtDeletion {
   const { run48, head } = run;
   const [tasks, rootId] = [startedTasks(run), rootIdOf(identityOf(run))];
@@ -64,7 +66,7 @@ export function resultsAtDeletion(run: EndedRun, hasClientOutcome: boolean): Res
   const aliased = tasks.filter(({ slot }) => slot.given === true || head.round > 0);
   const firstIds = aliased.map(({ at }) => taskIdOf({ run48, round: 0 }, { ...placeOfSlot(run.maps, at), attempt: 0 }));
   const duplicates = new Set([rootId, ...aliased.map(({ id }) => id), ...firstIds]);
-  // The outcome is stored last, and expires as the client's app says.
+  // The outcome is stored last, and expires according to the settings of the client's app.
   const readable = [rootId, ...ids.filter((id) => !duplicates.has(id))];
   if (!hasClientOutcome) duplicates.delete(rootId);
   return { ids, readable, duplicates: [...duplicates] };

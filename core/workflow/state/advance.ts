@@ -1,3 +1,6 @@
+// The stored form of a run, and the rules of `advance`, the atomic operation by which the engine changes it. One call
+// records outcomes and publishes the messages that follow from them. It is rejected unless the run's revision and the
+// shard's fence are current, so a stale operator cannot write.
 import type { Destination } from './destination.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
@@ -8,22 +11,27 @@ import { expandedOf, type ExpandedMap, type ExpandedMaps } from './expanded-map.
 /** Why a run was cancelled; `''` when it was not. */
 export type Cancelled = '' | 'Cancelled' | 'DeadlineExceeded';
 
-/** The stored head of a run. `rev` rises by one with each change, so a `rev` that is too low reveals loss of data. */
+/**
+ * The stored header of a run. `rev` increases by one with each change, so a `rev` that is too low reveals data loss.
+ */
 export interface RunHead {
   readonly uid: string;
   readonly rev: number;
   readonly round: number;
   /** When rounds 1, 2, … began, in ticks of 10 ms since the run began. There are `round` of them. */
   readonly roundsAt: readonly number[];
-  /** The value of `retryFailed` that was answered last. Not the number of rounds: loss of data begins some too. */
+  /**
+   * The value of `retryFailed` for which the last round was started. Not the number of rounds, because data loss starts
+   * some too.
+   */
   readonly retried: number;
   readonly planVersion: number;
   /** The digest of the frozen spec (`core/workflow/publish/digest.ts`). */
   readonly digest: string;
   readonly cancelled: Cancelled;
-  /** When the run began: milliseconds since 1970 by the Redis server's clock. */
+  /** When the run began, in epoch milliseconds by the Redis server's clock. */
   readonly begunAtMs: number;
-  /** The run has succeeded, its outcome was stored, and it keeps no results any more. */
+  /** The run has succeeded, its outcome was stored, and it no longer retains any results. */
   readonly isFinal?: true;
 }
 
@@ -31,16 +39,22 @@ export interface RunHead {
 export interface StoredRun {
   readonly head: RunHead;
   readonly slots: Slots;
-  /** By slot index. For long texts, or if there are many, a store gives only lengths. Failures are always whole. */
+  /**
+   * The retained results and failures, by slot index. For long texts, or if there are many, a store returns only their
+   * lengths. Failures are always complete.
+   */
   readonly kept: ReadonlyMap<number, KeptText>;
   readonly maps: ExpandedMaps;
-  /** How many due messages the engine holds back, by the queue's name on the wire, as last recorded. */
+  /**
+   * The backlog count: how many due messages the engine holds back, by the queue's name in the broker, as last
+   * recorded.
+   */
   readonly ledger: ReadonlyMap<string, number>;
-  /** Messages for brokers that the store does not reach, as texts of `io/brokers/outbox-entry.ts`, oldest first. */
+  /** Messages for brokers that the store cannot reach, encoded by `io/brokers/outbox-entry.ts`, oldest first. */
   readonly outbox: readonly string[];
 }
 
-/** A change of one slot, and the text that is kept with it. */
+/** A change of one slot, and the result or failure that is retained with it. */
 export interface Recorded {
   /** Slot index. */
   readonly at: number;
@@ -49,7 +63,7 @@ export interface Recorded {
 }
 
 /**
- * Who sends a message. `Store`: the run's store, in the same step that records it. `Outbox`: the store only keeps the
+ * Who sends a message. `Store`: the run's store, atomically with recording it. `Outbox`: the store only saves the
  * message, and the operator sends it from there.
  */
 export type Dispatch =
@@ -57,7 +71,10 @@ export type Dispatch =
       readonly by: 'Store';
       readonly destination: Destination;
       readonly message: string;
-      /** The message is the next one that workers take at its priority. Default: it waits behind the others. */
+      /**
+       * The message is expedited: it is the next one that workers take at its priority. By default it waits behind the
+       * others.
+       */
       readonly goesFirst?: boolean;
     }
   | { readonly by: 'Outbox'; readonly entry: string };
@@ -73,12 +90,12 @@ export interface Publish {
 
 /**
  * A map whose members are now known. The slots grow to hold them, all of them waiting, so `base` lies after every
- * existing slot. When a map is expanded again, the texts kept for its earlier members are deleted.
+ * existing slot. When a map is expanded again, the texts retained for its earlier members are deleted.
  */
 export interface Expansion extends ExpandedMap {
   /** The slot of the map. For an outermost map that is its step. */
   readonly step: number;
-  /** It stands in the `each` of another map. Such a map is never expanded again. */
+  /** The map is in the `each` of another map. Such a map is never expanded again. */
   readonly isInner?: true;
 }
 
@@ -87,7 +104,7 @@ export interface NewRound {
   readonly slots: Slots;
   /** When it begins, in ticks since the run began. */
   readonly atTicks: number;
-  /** The value of `retryFailed` that this round answers. */
+  /** The value of `retryFailed` for which this round is started. */
   readonly retried: number;
 }
 
@@ -99,11 +116,13 @@ export interface AdvanceRequest {
   /** At most `limits.publishesPerCall`. */
   readonly publishes: readonly Publish[];
   readonly expansions: readonly Expansion[];
-  /** Numbers of the ledger that changed: the new number itself, not the difference. 0 removes the queue. */
+  /** The backlog counts that changed: the new count itself, not the difference. 0 removes the queue. */
   readonly ledger: readonly { readonly queue: string; readonly held: number }[];
-  /** Absent: no change. A cancel cannot be undone within a round, and its first reason stands. */
+  /** If absent, nothing changes. A cancel cannot be undone within a round, and its first reason is final. */
   readonly cancel?: Exclude<Cancelled, ''>;
-  /** Excludes records, publishes and a cancel. Undoes a cancel, and deletes kept texts of what has not ended. */
+  /**
+   * Excludes records, publishes and a cancel. Undoes a cancel, and deletes the retained texts of what has not ended.
+   */
   readonly newRound?: NewRound;
 }
 
@@ -113,14 +132,14 @@ export type AdvanceAnswer =
   | { readonly ok: false; readonly refusal: 'HeadMissing' }
   /** Another operator has taken over this shard. */
   | { readonly ok: false; readonly refusal: 'StaleFence'; readonly fence: number }
-  /** The request was decided on an older revision. `stored` is what stands now, for the next decision. */
+  /** The request was decided on an older revision. `stored` is the current state, for the next decision. */
   | { readonly ok: false; readonly refusal: 'StaleRev'; readonly stored: StoredRun }
   /** The run is cancelled, so only clean-up may be published. */
   | { readonly ok: false; readonly refusal: 'Cancelled'; readonly stored: StoredRun };
 
 export interface Advanced {
   readonly answer: AdvanceAnswer;
-  /** Undefined when the request was refused. Then nothing is written. */
+  /** Undefined when the request was rejected. Then nothing is written. */
   readonly next?: StoredRun;
 }
 
@@ -136,12 +155,12 @@ type NewText = readonly [index: number, text: JsonText];
 const copying: Writing = { slots: withSlots, kept: (kept, texts) => new Map<number, KeptText>([...kept, ...texts]) };
 
 /**
- * Applies a request to one run, completely or not at all, in this order: a new round's slots, expansions, records,
- * publishes. `stored` is not modified unless `writing` does so.
+ * Applies a request to one run atomically, in this order: a new round's slots, expansions, records, publishes. `stored`
+ * is not modified unless `writing` does so.
  *
  * The Lua script in `io/runs/redis` follows the same rules, which `test/conformance/run-store.test.ts` checks. What
- * concerns more than one run is left to the store, which does it when `next` is given: it pushes messages, and keeps
- * the sums of all ledgers and the shard's fence.
+ * concerns more than one run is left to the store, which does it when `next` is given: it pushes messages, and
+ * maintains the sums of all backlog counts and the shard's fence.
  */
 export function advance(
   stored: StoredRun | undefined,
@@ -226,7 +245,7 @@ function nextOutbox(outbox: StoredRun['outbox'], entries: readonly string[]): St
   return entries.length === 0 ? outbox : [...outbox, ...entries];
 }
 
-/** The first outcome that is recorded for a slot stands, even when the same request has a second one. */
+/** The first outcome that is recorded for a slot is final, even when the same request has a second one. */
 function acceptedRecords(slots: Slots, records: readonly Recorded[]): readonly Recorded[] {
   const ended = new Set<number>();
   return records.filter(({ at, slot }) => {

@@ -1,8 +1,10 @@
+// Navigates the expanded maps of a run, which may be nested. It finds the instance of a map that belongs to a member,
+// and converts between a member's number and its position in each enclosing map.
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
 import { memberOffset, type ExpandedMap, type ExpandedMaps, type StepMember } from './expanded-map.ts';
 
-/** A map that has begun. An inner map begins once for each member of the map around it. */
+/** One expansion of a map step. An inner map has one instance for each member of the enclosing map. */
 export interface BegunMap extends ExpandedMap {
   readonly step: number;
   readonly slot: number;
@@ -11,7 +13,9 @@ export interface BegunMap extends ExpandedMap {
   readonly stride: number;
 }
 
-/** The map of this step for a member. That may be a member of any step within it, or beside it. */
+/**
+ * Returns the instance of this map step for a member, which may be a member of any step inside the map or next to it.
+ */
 export function begunMapAt(plan: Plan, maps: ExpandedMaps, { step, member }: StepMember): BegunMap | undefined {
   const { map } = stepAt(plan, step);
   if (map === -1) return begunIn(maps, step, { slot: step, first: 0, stride: 1 });
@@ -19,7 +23,7 @@ export function begunMapAt(plan: Plan, maps: ExpandedMaps, { step, member }: Ste
   return outer === undefined || outer.count === 0 ? undefined : innerOf(maps, step, outer, nthOf(outer, member));
 }
 
-/** All maps of this step that have begun, in the order of the items of the maps around it. */
+/** Returns all instances of this map step, in the order of the items of the enclosing maps. */
 export function begunMapsOf(plan: Plan, maps: ExpandedMaps, step: number): readonly BegunMap[] {
   const { map } = stepAt(plan, step);
   const found = map === -1 ? [begunMapAt(plan, maps, { step, member: 0 })] : [];
@@ -47,7 +51,7 @@ export function memberAt({ first, stride }: BegunMap, nth: number): number {
   return first + nth * stride;
 }
 
-/** Inverse of `memberAt`. It also takes the number of a member further in. */
+/** Inverse of `memberAt`. It also accepts the number of a member of an inner map. */
 export function nthOf({ stride, count }: BegunMap, member: number): number {
   return Math.floor(member / stride) % count;
 }
@@ -63,7 +67,9 @@ export interface Members {
   readonly at: (nth: number) => StepMember;
 }
 
-/** The direct members of an element. A map has its `each` once for every member, and none before it has begun. */
+/**
+ * Returns the direct members of an element. A map has its `each` once for every member, and none before it is expanded.
+ */
 export function membersAt(plan: Plan, maps: ExpandedMaps, element: StepMember): Members {
   const step = stepAt(plan, element.step);
   if (step.kind !== 'Map') {
@@ -74,7 +80,7 @@ export function membersAt(plan: Plan, maps: ExpandedMaps, element: StepMember): 
   return { count, at: (nth) => ({ step: step.each, member: first + nth * stride }) };
 }
 
-/** The position of a member in each map around its step, the outermost first. */
+/** Returns the position of a member in each map that encloses its step, the outermost first. */
 export function positionsOf(plan: Plan, maps: ExpandedMaps, { step, member }: StepMember): readonly number[] {
   const map = { step: stepAt(plan, step).map, member };
   return map.step === -1 ? [] : [...positionsOf(plan, maps, map), nthIn(plan, maps, map)];

@@ -1,8 +1,12 @@
+// The layout of map members in a run's array of state slots. A map's size may be known only at run time, so its members
+// get their slots when it is expanded, after all existing ones. This file converts between a slot index and a step and
+// member.
+
 /**
  * Where the members of an expanded map have their slots: from slot `base` on, `width` slots for each member. The steps
- * of the map's `each` are numbered right after the map. Its `nth` member has step `s` in slot
- * `base + nth × width + s − (map + 1)`. The steps inside an inner map do not use these slots: that map gets its own
- * when it begins, once for each member of the outer one.
+ * of the map's `each` are numbered right after the map. Its `nth` member has step `s` in slot `base + nth × width + s −
+ * (map + 1)`. The steps inside an inner map do not use these slots: that map gets its own when it is expanded, once for
+ * each member of the outer one.
  */
 export interface ExpandedMap {
   readonly base: number;
@@ -10,17 +14,20 @@ export interface ExpandedMap {
   readonly count: number;
   /** Number of steps within the map's `each`, handlers included. At least 1. */
   readonly width: number;
-  /** Which items each member has (`item-groups.ts`). Absent: they follow the order of the list. */
+  /** Which items each member has (`item-groups.ts`). If absent, they follow the order of the list. */
   readonly groups?: string;
 }
 
-/** Keyed by the slot of the map, which is its step unless it is an inner map. Each is indexed once: to add one, copy it. */
+/**
+ * Keyed by the slot of the map, which is its step unless it is an inner map. An index is cached for each instance, so
+ * copy it to add a map.
+ */
 export type ExpandedMaps = ReadonlyMap<number, ExpandedMap>;
 
 /**
- * The step and member that a slot belongs to. `member` is 0 for a step outside of maps. In an inner map it is
- * `outer + outerCount × inner`, and so on for deeper ones. So it does not depend on the order in which maps begin, and
- * it also tells the member of each map further out.
+ * The step and member that a slot belongs to. `member` is 0 for a step outside maps. In an inner map it is `outer +
+ * outerCount × inner`, and so on for deeper ones. So it does not depend on the order in which maps are expanded, and it
+ * also determines the member of each enclosing map.
  */
 export interface StepMember {
   readonly step: number;
@@ -70,12 +77,12 @@ export function endOf(expanded: ExpandedMap | undefined): number {
   return expanded === undefined ? 0 : expanded.base + expanded.count * expanded.width;
 }
 
-/** The slot after those of all members. 0 if no map has begun. */
+/** The slot after those of all members. 0 if no map is expanded. */
 export function endOfMaps(maps: ExpandedMaps): number {
   return maps.size === 0 ? 0 : indexOf(maps).end;
 }
 
-/** The slots of all maps. Each comes after the map that holds it. */
+/** The slots of all maps. Each comes after the map that contains it. */
 export function mapsInOrder(maps: ExpandedMaps): readonly number[] {
   return indexOf(maps).slots;
 }
@@ -95,16 +102,16 @@ export function holderOf(maps: ExpandedMaps, at: number): number | undefined {
     else to = middle;
   }
   const holder = slots[from - 1];
-  // Members lie behind their map. A checkpoint that says otherwise must not lead in a circle.
+  // Members always come after their map. A corrupt checkpoint that says otherwise must not cause an endless loop.
   return holder !== undefined && holder < at && at < endOf(maps.get(holder)) ? holder : undefined;
 }
 
-/** Whether the map in this slot stands in the `each` of another one. */
+/** Whether the map in this slot is in the `each` of another one. */
 export function isInnerMap(maps: ExpandedMaps, slot: number): boolean {
   return hasInnerMaps(maps) && holderOf(maps, slot) !== undefined;
 }
 
-/** The slots of these maps and of all that have begun within them. */
+/** The slots of these maps and of all expanded maps within them. */
 export function mapsWithin(maps: ExpandedMaps, outer: Iterable<number>): ReadonlySet<number> {
   const found = new Set(outer);
   if (!hasInnerMaps(maps)) return found;
@@ -132,7 +139,7 @@ export function placeOfSlot(maps: ExpandedMaps, at: number): StepMember {
   return { step, member };
 }
 
-/** `stride` is the product of the counts of the maps around the slot. */
+/** `stride` is the product of the member counts of the enclosing maps. */
 function locate(maps: ExpandedMaps, at: number): StepMember & { readonly stride: number } {
   const holder = holderOf(maps, at);
   const expanded = holder === undefined ? undefined : maps.get(holder);
@@ -147,7 +154,10 @@ function locate(maps: ExpandedMaps, at: number): StepMember & { readonly stride:
   };
 }
 
-/** Whether a slot has the same member in both. After loss of data, a map may have been expanded twice, differently. */
+/**
+ * Whether a slot belongs to the same member in both layouts. After data loss, a map may have been expanded twice,
+ * differently.
+ */
 export function isSameMember(at: number, here: ExpandedMaps, there: ExpandedMaps): boolean {
   const holder = holderOf(there, at);
   if (holder === undefined) return holderOf(here, at) === undefined;
@@ -159,7 +169,7 @@ function isLaidOutAlike(one: ExpandedMap | undefined, other: ExpandedMap | undef
   return one?.base === other?.base && one?.count === other?.count && one?.groups === other?.groups;
 }
 
-/** The map without what else the object has. */
+/** Copies only the fields of `ExpandedMap` from an object. */
 export function expandedOf({ base, count, width, groups }: ExpandedMap): ExpandedMap {
   return groups === undefined ? { base, count, width } : { base, count, width, groups };
 }

@@ -1,3 +1,5 @@
+// The failure of a step, in Celery's exception format: how a run encodes, truncates and parses it, and how the engine
+// creates failures of its own, such as ResultTooLarge.
 import type { FailureType } from '#core/resources/reasons.ts';
 import { cutBefore, cutText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
@@ -22,23 +24,23 @@ export interface Failure {
 /** The `exc_module` of failures that the engine reports. Celery puts the module of the exception's class there. */
 const engineModule = 'arpeggio';
 
-/** Longer tracebacks and exceptions are cut, since only people read them. */
+/** Longer tracebacks and exceptions are truncated, since only people read them. */
 const keptCharacters = 16 * 1024;
 
-/** The text that a run keeps of a failure. */
+/** Encodes a failure as the text that a run retains. */
 export function encodeFailure(failure: Failure): JsonText {
   const { exc, traceback, worker } = cutFailure(failure);
   const where = worker === undefined ? '' : `,"worker":${stringifyJson(worker)}`;
   return `{"exc":${exc},"traceback":${traceback}${where}}` as JsonText;
 }
 
-/** Shortens a failure, for a run that has very many: the traceback and the names of base classes go. */
+/** Shortens a failure for a run that has very many, by dropping the traceback and the names of base classes. */
 export function briefFailure({ exc, worker }: Failure): Failure {
   const { bases: _derivedFrom, ...error } = shortened(exc);
   return cutFailure({ exc: excOf(error), traceback: nullText, worker });
 }
 
-/** The part of a failure that is kept. Long texts are cut. */
+/** Truncates the long texts of a failure to the size that a run retains. */
 export function cutFailure({ exc, traceback, worker }: Failure): Failure {
   return {
     ...(worker === undefined ? {} : { worker: cutText(worker, limits.nodenameCharacters) }),
@@ -47,7 +49,7 @@ export function cutFailure({ exc, traceback, worker }: Failure): Failure {
   };
 }
 
-/** Slices the text without parsing it: it may hold Python's `NaN`, and numbers must stay as written. */
+/** Slices the text without parsing it: it may contain Python's `NaN`, and numbers must stay as written. */
 export function decodeFailure(kept: KeptText | undefined): Failure {
   const parts = typeof kept === 'string' ? entries(kept) : undefined;
   const exc = parts?.get('exc') ?? engineError('Unknown', 'the failure was not kept');
@@ -56,8 +58,9 @@ export function decodeFailure(kept: KeptText | undefined): Failure {
 }
 
 /**
- * A failure that the engine itself reports, in the form of Celery's exceptions. `quoted` is the part of the message
- * that quotes the task's own error. Not everybody who may read the rest may read that.
+ * Creates a failure that the engine itself reports, in the form of Celery's exceptions. `quoted` is the part of the
+ * message that quotes the task's own error. It is tracked separately, because not everybody who may read the rest may
+ * read it.
  */
 export function engineFailure(type: FailureType | 'Cancelled', own: string, quoted = ''): Failure {
   return { exc: engineError(type, own + quoted, quoted === '' ? undefined : own), traceback: nullText };
@@ -78,7 +81,7 @@ function excOf({ type, module, message, bases, own }: ReadError): JsonText {
   return stringifyJson({ exc_type: type, exc_message: [message], exc_module: module, exc_bases: bases, exc_own: own });
 }
 
-/** Bounds every part, because a class may have any name, and any number of base classes. */
+/** Limits the size of every part, because a class may have any name, and any number of base classes. */
 function shortened(exc: JsonText): ReadError {
   const { type, module, message, bases, own } = readError(exc);
   const named = (name: string): string => cutText(name, limits.classNameCharacters);

@@ -1,3 +1,5 @@
+// How a run records that a group, chord or map has aborted. It aborts when more of its members have failed than
+// `maxFailures` allows, or when its list of results is already too long.
 import { isHandler } from '#core/canvas/members.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
 import type { StepMember } from './expanded-map.ts';
@@ -6,21 +8,20 @@ import type { RunState } from './run-state.ts';
 import { hasEnded, readSlot, slotStateAt, type Slot, type Slots } from './slots.ts';
 
 /*
- * A composite gives up when more of its members have failed than its `maxFailures` allows, or when its list is too long
- * already. Its own slot then ends with attempt 1. So it differs from a composite that ended before it began, also in a
- * checkpoint, which keeps no flags.
+ * Returns the slot of an aborted composite, which ends with attempt 1. That distinguishes it from a composite that
+ * ended before it began, even in a checkpoint, which stores no flags.
  */
 
 export function givenUpSlot(state: 'Failed' | 'Continued', atTicks: number): Slot {
   return { state, lost: 0, carried: false, attempt: 1, atTicks };
 }
 
-/** `at` is the slot of a composite. */
+/** Whether the composite in slot `at` has aborted. */
 export function hasGivenUp(slots: Slots, at: number): boolean {
   return hasEnded(slotStateAt(slots, at)) && readSlot(slots, at).attempt === 1;
 }
 
-/** Whether a step lies within an element that gave up. Its handlers do not, and neither do those of its members. */
+/** Whether a step lies within an element that aborted. Its handlers do not, and neither do those of its members. */
 export function isWithinGivenUp(
   plan: Plan,
   { slots, maps }: Pick<RunState, 'slots' | 'maps'>,
@@ -33,7 +34,7 @@ export function isWithinGivenUp(
   return false;
 }
 
-/** Whether a task must not be sent and has to stop: its run is cancelled, or an element around it gave up. */
+/** Whether a task must not be sent and has to stop: its run is cancelled, or an enclosing element has aborted. */
 export function isCalledOff(
   plan: Plan,
   state: Pick<RunState, 'slots' | 'maps' | 'cancelled'>,

@@ -1,6 +1,6 @@
 import type { RunState } from './run-state.ts';
 
-/** The state of a run in which nothing has happened. */
+/** Returns the engine's state for a run that has just begun: all steps are waiting, and no map is expanded. */
 export function initialState(begunAtMs: number): RunState {
   return {
     slots: new Uint8Array(0),

@@ -1,3 +1,5 @@
+// Assigns the items of a cached map with `chunk` or `batch` to its members. Items are grouped by the result of their
+// cache lookup, and each group fills members of its own, so that a member is either entirely cached or entirely new.
 import { decodeBase64Url, encodeBase64Url } from '#core/base/base64url.ts';
 import { limits } from '#core/base/limits.ts';
 import { PackedNumbers, UnpackedNumbers, UnpackError } from '#core/base/packed-numbers.ts';
@@ -6,11 +8,11 @@ import type { ExpandedMap } from './expanded-map.ts';
 import { packCodes, unpackCodes } from './packed-codes.ts';
 
 /**
- * What the cache said about an item when its map with `chunk` or `batch` began. The items of each group fill members of
- * their own, in this order. The numbers must never change, because live runs have them.
+ * The result of an item's cache lookup when its map was expanded. The groups fill members in this order. The numbers
+ * must never change, because live runs have them.
  */
 export const itemGroups = {
-  /** An entry has the results of the whole chunk or batch in which the item stands without groups. */
+  /** A cache entry has the results of the whole chunk or batch that the item would be in without grouping. */
   InCachedCall: 0,
   Cached: 1,
   New: 2,
@@ -20,12 +22,15 @@ export const itemGroups = {
 
 export const groupCount = Object.keys(itemGroups).length;
 
-/** The group of each item as `ExpandedMap.groups` has it. Undefined if all are in the same group. */
+/** Encodes the group of each item for `ExpandedMap.groups`. Returns undefined if all are in the same group. */
 export function encodeGroups(groups: Uint16Array): string | undefined {
   return groups.every((group) => group === groups[0]) ? undefined : packedGroups(groups);
 }
 
-/** Groups that leave so many items in their order. With them, the slots alone tell how long the last member is. */
+/**
+ * Encodes groups that leave `items` items in their order. With them, the length of the last member is known without the
+ * list.
+ */
 export function groupsInOrder(items: number): string {
   return packedGroups(new Uint16Array(items).fill(itemGroups.New));
 }
@@ -43,7 +48,10 @@ export function decodeGroups(text: string): Uint16Array {
   return unpackCodes(new UnpackedNumbers(bytes), limits.mapItems, groupCount - 1);
 }
 
-/** Items that are neighbours both in the list and in a member: `count` of the `nth` member's, from its item `from` on. */
+/**
+ * A range of items that are adjacent both in the list and in a member: `count` items of the `nth` member, starting at
+ * its item `from`.
+ */
 export interface Stretch {
   readonly nth: number;
   readonly from: number;
@@ -54,7 +62,7 @@ export interface Stretch {
 export class Grouping {
   /** The indexes of the items, member after member. */
   readonly #order: Uint32Array;
-  /** For each item its place in `#order`, and its member. */
+  /** For each item, its position in `#order`, and its member. */
   readonly #places: Uint32Array;
   readonly #members: Uint32Array;
   /** Where each member begins in `#order`. */
@@ -86,7 +94,7 @@ export class Grouping {
     return this.#starts.length;
   }
 
-  /** The indexes of a member's items, rising. */
+  /** The indexes of a member's items, in ascending order. */
   itemsOf(nth: number): readonly number[] {
     return [...this.#order.subarray(this.#starts[nth] ?? this.#order.length, this.#starts[nth + 1])];
   }
@@ -95,7 +103,7 @@ export class Grouping {
     return (this.#starts[nth + 1] ?? this.#order.length) - (this.#starts[nth] ?? this.#order.length);
   }
 
-  /** Where an item stands if the lists of all members are put one after the other. */
+  /** The position of an item in the concatenated lists of all members. */
   placeOf(item: number): number {
     return this.#places[item] ?? this.#order.length;
   }
@@ -113,7 +121,7 @@ export class Grouping {
 
 const known = new WeakMap<ExpandedMap, Grouping>();
 
-/** Undefined for a map whose members have the items in the order of the list. */
+/** Returns undefined for a map whose members have the items in the order of the list. */
 export function groupingOf({ chunk = 1 }: MapStep, expanded: ExpandedMap | undefined): Grouping | undefined {
   if (expanded?.groups === undefined) return undefined;
   const grouping = known.get(expanded) ?? new Grouping(decodeGroups(expanded.groups), chunk);
@@ -121,7 +129,9 @@ export function groupingOf({ chunk = 1 }: MapStep, expanded: ExpandedMap | undef
   return grouping;
 }
 
-/** The indexes of the items of the `nth` member, rising. `expanded` is the map's entry in the run's `maps`. */
+/**
+ * The indexes of the items of the `nth` member, in ascending order. `expanded` is the map's entry in the run's `maps`.
+ */
 export function itemIndexes(
   map: MapStep,
   expanded: ExpandedMap | undefined,

@@ -1,3 +1,5 @@
+// Gives indexed access to the items of a map, whether they come from a list or a range in the spec, or from the results
+// of earlier steps. Results are sliced as JSON text, and may have to be fetched from the run's store first.
 import { elements, elementSpans } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
@@ -6,17 +8,17 @@ import { listItems } from '#core/celery/list-parts.ts';
 import { groupCount, type Grouping } from './item-groups.ts';
 import { TextsLeft, type Found, type LeftTexts } from './left-texts.ts';
 
-/** The input of a map that goes over the results of other steps. */
+/** The input of a map that iterates over the results of other steps. */
 export interface MapInput {
   /** The input as one value. Undefined if there is none. */
   text(): Found | undefined;
-  /** One of the values from which the engine makes the list. */
+  /** One of the values from which the engine builds the list. */
   member(index: number): Found;
 }
 
 /**
- * Where the items of a map are found. For items that come from results only positions are stored here: the texts belong
- * to the run, which may move them to its store between uses.
+ * Locates the items of a map. For items that come from results, only positions are stored here: the texts belong to the
+ * run, which may evict them to its store between uses.
  */
 export interface ItemPlaces {
   readonly count: number;
@@ -34,7 +36,10 @@ export class NotAList extends Error {
   override readonly name = 'NotAList';
 }
 
-/** The items of a map that has a list or a range. Throws `NotAList`, also for more items than a map may have. */
+/**
+ * Returns the items of a map whose spec has a list or a range. Throws `NotAList`, also for more items than a map may
+ * have.
+ */
 export function writtenItems(map: MapStep): ItemPlaces {
   const { over, path } = map;
   switch (over.from) {
@@ -78,13 +83,13 @@ export function itemsOfMembers(map: MapStep, count: number): ItemPlaces {
 }
 
 /**
- * The items of several lists, one list after the other or in the order of `grouping`. `counts` has the length of each.
- * Throws `NotAList`.
+ * The items of several lists, concatenated or in the order of `grouping`. `counts` has the length of each. Throws
+ * `NotAList`.
  */
 export function itemsOfLists(map: MapStep, counts: readonly number[], grouping?: Grouping): ItemPlaces {
   const ends = new Uint32Array(counts.length);
   counts.forEach((count, list) => (ends[list] = (ends[list - 1] ?? 0) + count));
-  // Items are asked for in order, so remembering one parsed list for each group is enough.
+  // Items are requested in order, so caching one parsed list for each group is enough.
   const parsed = new Map<number, readonly JsonText[]>();
   const most = grouping === undefined ? 1 : groupCount;
   const parse = (list: number, input: MapInput): readonly JsonText[] | LeftTexts => {
@@ -133,7 +138,7 @@ export function itemsInMember({ chunk = 1 }: MapStep, { count }: Pick<Items, 'co
   return Math.max(0, Math.min(chunk, count - member * chunk));
 }
 
-/** Some items of a map. Throws `TextsLeft`. */
+/** Returns the texts of the items at these indexes. Throws `TextsLeft` if some must be fetched first. */
 export function textsOfItems(items: Items, indexes: readonly number[]): readonly JsonText[] {
   const texts: JsonText[] = [];
   const left = new Set<number>();
@@ -150,7 +155,7 @@ export function textsOfItems(items: Items, indexes: readonly number[]): readonly
   return texts;
 }
 
-/** The arguments that an item holds when the map has `unpack`. Throws `NotAList`. */
+/** Returns the arguments that an item contains when the map has `unpack`. Throws `NotAList`. */
 export function unpacked(path: string, item: JsonText, index: number): readonly JsonText[] {
   const found = elements(item);
   if (found !== undefined) return found;

@@ -1,3 +1,5 @@
+// Maps a state slot to the field of the run's Redis hash in which its result or failure is retained, and back. A field
+// has the form `step:member`.
 import {
   holderOf,
   isInnerMap,
@@ -8,12 +10,12 @@ import {
   type StepMember,
 } from './expanded-map.ts';
 
-/** The two numbers under which a slot's text is kept. Within an inner map it is named after the slot, as outside of maps. */
+/** Returns the two numbers of a slot's field. Within an inner map they are the slot index and 0, as outside maps. */
 export function keptPlace(maps: ExpandedMaps, slot: number): StepMember {
   return isInnerMap(maps, holderOf(maps, slot) ?? -1) ? { step: slot, member: 0 } : placeOfSlot(maps, slot);
 }
 
-/** Workers read these fields too (`core/celery/list-parts.ts`). */
+/** The format must not change, because workers read these fields too (`core/celery/list-parts.ts`). */
 export function keptField(maps: ExpandedMaps, slot: number): string {
   const { step, member } = keptPlace(maps, slot);
   return `${step}:${member}`;

@@ -1,15 +1,17 @@
+// Finds the state slot of a step in a run, and iterates over slots. A run has one slot for each step of its plan,
+// followed by the slots of the members of its expanded maps.
 import { stepAt, type Plan, type PlanStep, type TaskStep } from '#core/canvas/plan.ts';
 import { begunMapAt, begunMapsOf, nthOf } from './begun-map.ts';
 import { endOfMaps, memberOffset, type StepMember, type ExpandedMaps } from './expanded-map.ts';
 
 /**
- * The slot of one member of a step. `member` may also be that of a step in a map further in, so a step that runs once
- * ignores it. Throws RangeError within a map that has not begun.
+ * Returns the slot of one member of a step. `member` may also be that of a step in an inner map, so a step that runs
+ * once ignores it. Throws RangeError within a map that has not been expanded.
  */
 export function slotOf(plan: Plan, maps: ExpandedMaps, step: number, member: number): number {
   const { map } = stepAt(plan, step);
   if (map === -1) return step;
-  // Only an outermost map is found by its step. Most members are those of one.
+  // Fast path: an outermost map can be looked up by its step, and most members belong to one.
   const outermost = maps.get(map);
   if (outermost !== undefined && member < outermost.count) return step + memberOffset(map, outermost, member);
   const begun = begunMapAt(plan, maps, { step: map, member });
@@ -26,7 +28,10 @@ export function memberSlotOf(plan: Plan, maps: ExpandedMaps, { step, member }: S
   return step + memberOffset(map, begun, nthOf(begun, member));
 }
 
-/** The slot of a task's member. Undefined if there is none, because ids may come from strangers. */
+/**
+ * Returns the slot of a task's member, or undefined if there is none. The step and member may come from an untrusted
+ * task id.
+ */
 export function taskSlotOf(plan: Plan, maps: ExpandedMaps, at: StepMember): number | undefined {
   return plan.steps[at.step]?.kind === 'Task' ? memberSlotOf(plan, maps, at) : undefined;
 }

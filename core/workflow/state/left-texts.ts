@@ -1,19 +1,21 @@
+// Lazy loading of the results that a run retains. Long results stay in the run's store, and the engine holds only their
+// length. Code that needs one throws `TextsLeft`, and the caller fetches it and tries again.
 import type { JsonText } from '#core/base/json-text.ts';
 
-/** A text that a run keeps, or the approximate length of one that stays in the run's store until it is needed. */
+/** The JSON text of a retained result or failure, or only its approximate length if it has not been fetched. */
 export type KeptText = JsonText | number;
 
-/** Texts that a value needs and that are still in the run's store. */
+/** The texts that a value needs and that have not been fetched. */
 export interface LeftTexts {
   readonly slots: readonly number[];
   /** The approximate length of the value that they are part of. */
   readonly length: number;
 }
 
-/** A value, or what must be fetched from the store to make it. */
+/** A value, or what must be fetched from the store to build it. */
 export type Found = JsonText | LeftTexts;
 
-/** Thrown when texts must be fetched from the run's store before a value can be made. This is not a failure. */
+/** Thrown when texts must be fetched from the run's store before a value can be built. This is not a failure. */
 export class TextsLeft extends Error implements LeftTexts {
   override readonly name = 'TextsLeft';
   readonly slots: readonly number[];
@@ -26,7 +28,7 @@ export class TextsLeft extends Error implements LeftTexts {
   }
 }
 
-/** Throws `TextsLeft`. */
+/** Returns the value, or throws `TextsLeft` if it must be fetched first. */
 export function textOf(found: Found): JsonText {
   if (typeof found === 'string') return found;
   throw new TextsLeft(found);

@@ -1,29 +1,34 @@
+// Compresses an array of small integers with few distinct values, using run lengths and bit-packed palettes.
+// Checkpoints use it for the states of a run's slots, and maps for the groups of their items.
 import { PackedNumbers, UnpackError, type UnpackedNumbers } from '#core/base/packed-numbers.ts';
 
 /** Codes are packed in groups of this size. Equal ones are written once, mixed ones with a few bits each. */
 const groupSize = 64;
 const bitsOfByte = 8;
 
-/** Neighbouring groups with the same palette, written together. */
+/** Adjacent groups with the same palette, written together. */
 interface Stretch {
   count: number;
-  /** The different codes here, in rising order. If there are several, each code is written as its position in it. */
+  /**
+   * The distinct codes here, in ascending order. If there are several, each code is written as its index in the
+   * palette.
+   */
   readonly palette: readonly number[];
   readonly from: number;
 }
 
 /**
- * How many of the most frequent codes are written in place. All others are listed one by one. `packCodes` tries each
- * number and takes the shortest result.
+ * How many of the most frequent codes go into palettes. All others are listed individually as exceptions. `packCodes`
+ * tries each size and takes the shortest result.
  */
 const kindsTold = [1, 2, 4, 16] as const;
 
 /**
- * Packs small numbers that have few different values. Long stretches of equal ones take almost no space. Mixed ones
- * take one bit each for two different values, two bits for up to four, and so on. A rare one takes about two bytes.
+ * Long sequences of equal codes take almost no space. Mixed ones take one bit each for two distinct values, two bits
+ * for up to four, and so on. A rare one takes about two bytes.
  */
 export function packCodes(numbers: PackedNumbers, codes: Uint16Array): void {
-  // Tables for all 65,536 codes would cost more than the packing of a small run.
+  // Tables for all 65,536 codes would cost more than packing a small run.
   const tableSize = codes.reduce((most, code) => Math.max(most, code), 0) + 1;
   const frequent = byFrequency(codes, tableSize);
   const enough = kindsTold.findIndex((kinds) => kinds >= frequent.length);
@@ -98,8 +103,8 @@ function isSame(one: readonly number[], other: readonly number[]): boolean {
 }
 
 /**
- * Writes the length of a stretch, the size of its palette, the palette and, if that has more than one code, the
- * position of each code in it.
+ * Writes the length of a segment, the size of its palette, the palette and, if that has more than one code, the index
+ * of each code in it.
  */
 function packStretch(numbers: PackedNumbers, codes: Uint16Array, { from, count, palette }: Stretch): void {
   numbers.add(count);
@@ -126,7 +131,7 @@ function widthOf(kinds: number): number {
   return kinds <= 2 ? 1 : kinds <= 4 ? 2 : kinds <= 16 ? 4 : bitsOfByte;
 }
 
-/** Reads what `packCodes` wrote. Throws `UnpackError` for more than `mostCodes`, and for one above `mostCode`. */
+/** Reads what `packCodes` wrote. Throws `UnpackError` for more than `maxCount` codes, and for one above `maxCode`. */
 export function unpackCodes(numbers: UnpackedNumbers, mostCodes: number, mostCode: number): Uint16Array {
   const codes = new Uint16Array(numbers.take(mostCodes));
   for (let at = 0; at < codes.length;) {

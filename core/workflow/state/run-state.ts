@@ -1,34 +1,37 @@
+// The in-memory state of a live run, on which the engine decides: the state slot of each task, the retained results and
+// failures, and the layout of its maps.
 import type { Cancelled } from './advance.ts';
 import type { ItemPlaces } from './items.ts';
 import type { KeptText } from './left-texts.ts';
 import type { Slots } from './slots.ts';
 import type { ExpandedMaps } from './expanded-map.ts';
 
-/** Kept texts by slot. */
+/** Looks up the retained result or failure of a slot. */
 export interface Kept {
   get(slot: number): KeptText | undefined;
 }
 
 /**
- * The state of a live run. `kept` holds, by slot, the result texts that something still needs, and failures
- * (`core/workflow/state/failure.ts`). These texts are as the deciding script recorded them. They are never read again
- * from the result store.
+ * `kept` holds, by slot, the results that something still needs, and failures (`core/workflow/state/failure.ts`). They
+ * are exactly as `advance` recorded them, and are never read again from the result store.
  */
 export interface RunState {
   readonly slots: Slots;
   readonly kept: Kept;
   readonly maps: ExpandedMaps;
   readonly cancelled: Cancelled;
-  /** When the run began: milliseconds since 1970 by the Redis server's clock. The times in slots count from it. */
+  /** When the run began, in epoch milliseconds by the Redis server's clock. The times in slots count from it. */
   readonly begunAtMs: number;
-  /** Cache of the items of maps, by the slot of the map. They follow from the other fields, but finding them takes long. */
+  /**
+   * Cache of the items of maps, by the slot of the map. They can be derived from the other fields, but that is slow.
+   */
   readonly items: Map<number, ItemPlaces>;
   /** Cache of the slots of elements whose condition was true. */
   readonly admitted: Set<number>;
-  /** The longest list of results that is made, in characters. Default `limits.listBytes`. */
+  /** Maximum length of a list of results, in characters. Default `limits.listBytes`. */
   readonly listCharacters?: number | undefined;
-  /** There is a value store, and workers can read the kept texts. So lists may have any size. */
+  /** There is a value store, and workers can read the retained results, so lists may have any size. */
   readonly hasValueStore?: boolean;
-  /** Lists are made by reference (`core/celery/list-parts.ts`). Only `orByReference` sets this, for one value. */
+  /** Lists are passed by reference (`core/celery/list-parts.ts`). Only `orByReference` sets this, for one value. */
   readonly isByReference?: boolean;
 }

@@ -1,23 +1,25 @@
+// Identifies tasks that must run at most once (`retry.onLost: Fail`), so that recovery from data loss never runs them
+// again, either directly or by recomputing the list of a map that contains one.
 import { membersOf } from '#core/canvas/members.ts';
 import { listInputOf, stepAt, type MapStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { begunMapAt } from './begun-map.ts';
 import type { StepMember } from './expanded-map.ts';
 import type { RunState } from './run-state.ts';
 
-/** Whether `retry.onLost: Fail` forbids to run a task twice. If its result is lost, it is not made again. */
+/** Whether a task must not run twice. If its result is lost, it is not recomputed. */
 export function runsOnce(step: PlanStep): boolean {
   return step.kind === 'Task' && step.retry?.onLost === 'Fail';
 }
 
 /**
- * Whether a map contains a task that must run only once. The list of such a map cannot change after the map has begun:
- * a new list would run all members again.
+ * Whether a map contains a task that must run only once. The list of such a map cannot change after it is expanded: a
+ * new list would run all members again.
  */
 export function holdsOnce({ steps }: Plan, { each, width }: MapStep): boolean {
   return steps.slice(each, each + width).some(runsOnce);
 }
 
-/** Whether the list of such a map, which has already begun, depends on the result of this member of a step. */
+/** Whether the list of such a map, which is already expanded, depends on the result of this member of a step. */
 export function makesListOfOnce(plan: Plan, { maps }: Pick<RunState, 'maps'>, { step, member }: StepMember): boolean {
   return plan.steps.some((map) => {
     if (map.kind !== 'Map' || map.over.from !== 'Input' || !holdsOnce(plan, map)) return false;

@@ -1,13 +1,15 @@
+// Formats a task's exception for a Workflow's status. It truncates and sanitizes the message, or hides it if the
+// Workflow must not reveal the data of its tasks.
 import { cutText } from '#core/base/cut-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
 import { isOfEngine, readFailure, type Failure, type ReadError } from './failure.ts';
 
-/** How much of an error people see who may read a Workflow. */
+/** How much of an error is visible to those who may read a Workflow. */
 export interface ShownErrors {
   /**
-   * True: only the type of an error is shown, because the message may hold what a user passed to the task. Messages of
-   * the engine hold none of that, and are shown.
+   * If true, only the type of an error is shown, because the message may contain what a user passed to the task.
+   * Messages of the engine contain none of that, and are shown.
    */
   readonly areDiscreet?: boolean | undefined;
 }
@@ -15,8 +17,8 @@ export interface ShownErrors {
 const notShown = 'its message is not shown here; the result store has it';
 
 /**
- * An exception as status shows it: no longer than status allows, and without control characters that would steer a
- * terminal. The stored exception, and the one that errbacks get, stay as raised.
+ * Returns an exception as status shows it: truncated, and without control characters that would affect a terminal. The
+ * stored exception, and the one that errbacks get, stay as raised.
  */
 export function shownError(failure: Failure, shown: ShownErrors = {}): Pick<ReadError, 'type' | 'message'> {
   const error = readFailure(failure);
@@ -25,7 +27,7 @@ export function shownError(failure: Failure, shown: ShownErrors = {}): Pick<Read
   return { type: typeOf(error), message };
 }
 
-/** Like `shownError`, but type and message in one text. */
+/** Like `displayError`, but with type and message in one string. */
 export function shownErrorText(failure: Failure, shown: ShownErrors = {}): string {
   const error = readFailure(failure);
   const words = wordsFor(failure, error, shown);
@@ -37,7 +39,7 @@ function typeOf({ type }: ReadError): string {
   return cutText(plainLine(type), limits.classNameCharacters);
 }
 
-/** Undefined if people who may read the Workflow must not see the message. */
+/** Returns undefined if readers of the Workflow must not see the message. */
 function wordsFor(failure: Failure, error: ReadError, { areDiscreet = false }: ShownErrors): string | undefined {
   if (!areDiscreet) return inWords(error);
   return isOfEngine(failure) ? (error.own ?? error.message) : undefined;

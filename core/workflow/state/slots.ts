@@ -1,3 +1,6 @@
+// The binary format of a run's state. Each task has a state slot of 8 bytes in one Redis string, with its state, flags,
+// attempt number and a timestamp. This file reads and writes slots, and defines the run's clock.
+
 /**
  * The state of one planned task, as one byte in Redis. The numbers must never change, because live runs have them.
  * From 16 on, the task has ended.
@@ -35,23 +38,23 @@ export interface Slot {
   readonly state: SlotState;
   /** How often an attempt was lost with its worker, at most 15. The task's own failures are counted separately. */
   readonly lost: number;
-  /** The attempt travels inside a carrier (`core/celery/carrier.ts`), which changes how its end is read. */
+  /** The attempt is sent inside a carrier (`core/celery/carrier.ts`), which changes how its result is interpreted. */
   readonly carried: boolean;
-  /** The message of the task's first attempt has the id that a Celery client gave. Later attempts keep the flag. */
+  /** The message of the task's first attempt has the client id. Later attempts keep the flag. */
   readonly given?: true;
   /** The task succeeded without running: the cache had its result. */
   readonly cached?: true;
-  /** With `cached`: an image made the result that would not have run the task. */
+  /** With `cached`: the result came from a different image than the one that would have run the task. */
   readonly ofOtherImage?: true;
   readonly attempt: number;
   /**
-   * Ticks since the run began. When the state was entered. While Scheduled: when the task is due. While Published, for
-   * a task whose bounds count from when it was due: that moment.
+   * When the state was entered, in ticks since the run began. While Scheduled, it is when the task is due. While
+   * Published, it is when the task became due, if its time limits count from then.
    */
   readonly atTicks: number;
 }
 
-/** The unit of a run's own time: slots hold 32 bits of it, which is 497 days. */
+/** The unit of a run's clock. Slots hold 32 bits of it, which is 497 days. */
 export const tickMs = 10;
 export const maxTicks = 0xffffffff;
 
@@ -89,7 +92,7 @@ const givenFlag = 0x20;
 export const cachedFlag = 0x40;
 const otherImageFlag = 0x80;
 
-/** State names by number. An array, because this is read for every step of every run again and again. */
+/** State names by number. An array, because this lookup is on the hot path of every evaluation. */
 const stateNames: readonly (SlotState | undefined)[] = Array.from({ length: 256 }, (_, code) =>
   (Object.keys(slotStates) as SlotState[]).find((name) => slotStates[name] === code),
 );

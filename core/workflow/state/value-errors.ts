@@ -1,9 +1,10 @@
+// The errors that are thrown while the engine builds a step's input from the results of earlier steps.
 import type { PlanStep } from '#core/canvas/plan.ts';
 import { runsOnce } from './runs-once.ts';
 
 const noSecondRun = 'it is not made again, as its retry.onLost is Fail: begin anew with another Workflow';
 
-/** The value of a finished step is needed and no longer kept. */
+/** The value of a finished step is needed and is no longer retained. */
 export class ResultLost extends Error {
   override readonly name = 'ResultLost';
   readonly step: PlanStep;

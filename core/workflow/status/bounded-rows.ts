@@ -1,8 +1,10 @@
+// Enumerates the tasks of a run that have a time limit (`waitLimit`, `expires` or `timeLimit`, and all handlers), so
+// that `overdue.ts` need not scan the others.
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
 import { begunMapsOf, memberAt } from '../state/begun-map.ts';
 import { memberOffset, type ExpandedMaps } from '../state/expanded-map.ts';
 
-/** Tasks whose time to wait or to run is limited, in the order of their slots. */
+/** A sequence of tasks with a time limit, in the order of their slots. */
 export interface BoundedRow {
   readonly count: number;
   readonly placeOf: (ordinal: number) => { readonly step: TaskStep; readonly member: number; readonly at: number };
@@ -15,7 +17,7 @@ export interface PartOfRow {
   readonly end: number;
 }
 
-/** One row for all tasks outside of maps, and one for each task step within an expanded map. */
+/** Returns one row for all tasks outside maps, and one for each task step within an expanded map. */
 export function boundedRows(plan: Plan, maps: ExpandedMaps): readonly BoundedRow[] {
   const { literal, folded } = boundedSteps(plan);
   const rows = folded.flatMap((step) =>

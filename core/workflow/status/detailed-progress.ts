@@ -5,8 +5,8 @@ import type { Summary } from './summary.ts';
 import { placeOfSlot } from '../state/expanded-map.ts';
 
 /**
- * Progress such as `3/8 40%`: how many of all tasks are finished, and the mean progress of the running tasks that
- * report it. Undefined if none does.
+ * Formats a Workflow's `status.detailedProgress`, such as `3/8 40%`: how many of all tasks are finished, and the mean
+ * progress that running tasks report with `update_state`. Returns undefined if none does.
  */
 export function detailedProgress(
   { done, total }: Pick<Summary, 'done' | 'total'>,
@@ -23,7 +23,7 @@ export function detailedProgress(
   return `${done}/${total} ${Math.floor(mean * 100)}%`;
 }
 
-/** Handlers do not count, as in the numbers of tasks. */
+/** Handlers do not count, as in the task counts. */
 function isRunning({ plan, state, evaluation }: RunView, at: number, attempt: number): boolean {
   const slot = readSlot(state.slots, at);
   if (slot.state !== 'Running' || slot.attempt !== attempt || evaluation.states[at] !== 'Active') return false;

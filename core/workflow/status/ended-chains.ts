@@ -5,8 +5,9 @@ import { forEachTaskSlot, slotOf } from '../state/layout.ts';
 import { slotStateAt } from '../state/slots.ts';
 
 /**
- * Says which tasks ended their chain or cleared their callbacks. Undefined if none did. It follows from the slots: only
- * a task passes over an element that has no `when`.
+ * Describes, for a Workflow's status, which tasks ended their chain early or cleared their callbacks, as Celery allows
+ * through `self.request`. Returns undefined if none did. It is derived from the slots: an element without `when` can be
+ * PassedOver only by such a task.
  */
 export function endedChainsText({ plan, state, evaluation }: RunView): string | undefined {
   if (!evaluation.states.includes('PassedOver')) return undefined;

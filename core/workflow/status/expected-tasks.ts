@@ -3,7 +3,10 @@ import type { RunView } from '../evaluate/run-view.ts';
 import { memberCount, writtenItems } from '../state/items.ts';
 import { forEachSlotOf } from '../state/layout.ts';
 
-/** The number of tasks in maps that have not begun, if the spec itself tells it. */
+/**
+ * Counts the tasks in those maps of a run that are not expanded yet, but whose size the spec determines. With this, the
+ * task total in a Workflow's status includes them from the start.
+ */
 export function expectedTasks({ plan, state }: Pick<RunView, 'plan' | 'state'>): number {
   let tasks = 0;
   for (const step of plan.steps) {

@@ -1,6 +1,7 @@
+// Formats the failure of a step as a sentence for the message of a Workflow's `Succeeded` condition.
 import type { StepFailure } from '#core/resources/workflow-status.ts';
 
-/** Readable messages for exceptions of Celery that say too little, by the exception's type. */
+/** Readable replacements for Celery exception messages that say too little, by exception type. */
 const inWords = new Map<string, (failure: StepFailure) => string>([
   ['NotRegistered', ({ task = '' }) => notRegisteredText(task)],
   ['SoftTimeLimitExceeded', () => 'it ran longer than its soft time limit'],
@@ -10,12 +11,12 @@ export function notRegisteredText(task: string): string {
   return `the worker that took it has no task of that name; is the module of ${task} in its pool's image?${celeryNameHint(task)}`;
 }
 
-/** A Celery task is registered as `tasks.add`. Whoever sees `def add` in the code easily writes `add`. */
+/** A Celery task is registered as `tasks.add`, but users who see `def add` in the code often write `add`. */
 function celeryNameHint(task: string): string {
   return task.includes('.') ? '' : ` Celery's names contain the module, such as tasks.${task}`;
 }
 
-/** Which step failed, with what, and after how many attempts, in a sentence for the condition. */
+/** Says which step failed, with what error, and after how many attempts. */
 export function failureText(failure: StepFailure): string {
   const { type, attempt = 0 } = failure;
   const tries = attempt === 0 ? '' : ` (attempt ${attempt + 1})`;
@@ -23,7 +24,7 @@ export function failureText(failure: StepFailure): string {
   return `${failedElement(failure)} failed with ${type}${tries}${reason === '' ? '' : `: ${reason}`}`;
 }
 
-/** The element as its author would look for it: `spec.chain[2]: train, task train_model for item 3`. */
+/** Names the element as its author would search for it: `spec.chain[2]: train, task train_model for item 3`. */
 export function failedElement(failure: Omit<StepFailure, 'type'>): string {
   const { path, name, task } = failure;
   const words = [...(name === undefined ? [] : [name]), ...(task === undefined ? [] : [`task ${task}`])].join(', ');
@@ -37,7 +38,10 @@ function itemText({ item, items = 1, itemPath = [] }: Pick<StepFailure, 'item' |
   return [own, ...outer].join(' of item ');
 }
 
-/** The message, without the path with which the engine's own messages begin: the caller has named it already. */
+/**
+ * Returns the message without the path with which the engine's own messages begin, because the caller has named it
+ * already.
+ */
 function reasonOf(failure: StepFailure): string {
   const { path, type, message = '' } = failure;
   const words = inWords.get(type)?.(failure) ?? message;

@@ -1,12 +1,13 @@
+// Truncates a Workflow's status to its size limit before the operator writes it.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 
-/** Lists of a status, in the order in which they are cut. Failures are kept longest. */
+/** The lists of a status, in the order in which they are truncated. Failures go last. */
 const lists = ['steps', 'handlers', 'notStopped', 'failures'] as const;
 
-/** Shortens a status to `limits.statusBytes`: lists are halved until it fits. The checkpoint and the counts stay. */
+/** Halves the lists until the status fits in `limits.statusBytes`. The checkpoint and the counts are never changed. */
 export function fitStatus(status: WorkflowStatus): WorkflowStatus {
   let fitting = status;
   for (const list of lists) {

@@ -1,15 +1,15 @@
 import type { Condition } from '#core/resources/condition.ts';
 
 /**
- * Adds the condition by which kstatus, and so Flux, tells a run that goes on or has failed from one that is done. It
- * takes an object without `Reconciling` and `Stalled` for ready.
+ * Adds a `Reconciling` or `Stalled` condition to a Workflow's status. With it kstatus, and so Flux, can tell a running
+ * or failed Workflow from one that has succeeded. kstatus treats an object without these conditions as ready.
  */
 export function withGitOpsCondition(conditions: readonly Condition[]): Condition[] {
   const succeeded = conditions.find(({ type }) => type === 'Succeeded');
   if (succeeded === undefined) return [...conditions];
   if (succeeded.status === 'True') return [succeeded];
   const type = succeeded.status === 'Unknown' ? 'Reconciling' : 'Stalled';
-  // The message may be long, and status has a limit.
+  // Do not repeat the message: it may be long, and status has a size limit.
   return [
     succeeded,
     { ...succeeded, type, status: 'True', message: `${succeeded.reason}; see the condition Succeeded` },

@@ -1,3 +1,5 @@
+// Builds the parts of a Workflow's status that describe its handlers (`link`, `linkError` and `finally`): the list
+// `handlers`, and the summary of those that failed.
 import { limits } from '#core/base/limits.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import type { HandlerStatus } from '#core/resources/workflow-status.ts';
@@ -7,7 +9,7 @@ import type { RunIdentity } from '../publish/message.ts';
 import { shownError, shownErrorText } from '../state/shown-error.ts';
 import { shownSlot, type TaskSlot } from './step-rows.ts';
 
-/** Handlers that failed: how many, and the first of them. */
+/** The number of failed handlers, and the first few of them. */
 export interface FailedHandlers {
   count: number;
   readonly few: TaskSlot[];
@@ -20,7 +22,7 @@ export function noteFailed({ evaluation }: RunView, failed: FailedHandlers, hand
   if (failed.few.length < limits.statusFailures) failed.few.push(handler);
 }
 
-/** Handlers that were called or may still be. Of handlers within maps, only those that failed are listed. */
+/** Lists the handlers that were called or may still be. Of handlers within maps, only those that failed are listed. */
 export function handlerRows(run: RunIdentity, view: ShownView, failed: FailedHandlers): readonly HandlerStatus[] {
   const single = view.plan.steps.flatMap((step): readonly TaskSlot[] => {
     const isShown = step.kind === 'Task' && step.role !== 'Member' && step.map === -1;
@@ -39,8 +41,8 @@ export function failedHandlerText({ count, few: [first] }: FailedHandlers): stri
 }
 
 /**
- * Names the failed handlers in the message about a run's end. Of an error it has only the type, because the message may
- * hold what a user passed.
+ * Names the failed handlers in the message about a run's end. It includes only the type of an error, because the
+ * message may contain what a user passed.
  */
 export function failedHandlersText(handlers: readonly HandlerStatus[] = []): string | undefined {
   const [first, ...others] = handlers.filter(({ type }) => type !== undefined);

@@ -1,3 +1,4 @@
+// Finds the item that a member of a map processes, so that status can say for which item a task ran or failed.
 import { stepAt, type MapStep } from '#core/canvas/plan.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { nthIn, positionsOf } from '../state/begun-map.ts';
@@ -5,7 +6,10 @@ import type { StepMember } from '../state/expanded-map.ts';
 import { groupingOf } from '../state/item-groups.ts';
 import { slotOf } from '../state/layout.ts';
 
-/** For a step of an inner map: the index of its item in each map around it, the outermost first. Of a chunk, its first item. */
+/**
+ * For a step of an inner map, returns the index of its item in each enclosing map, the outermost first. For a chunk,
+ * that is its first item.
+ */
 export function itemPathOf({ plan, state }: Pick<RunView, 'plan' | 'state'>, at: StepMember): { itemPath?: number[] } {
   const map = plan.steps[stepAt(plan, at.step).map];
   if (map?.kind !== 'Map' || map.map === -1) return {};
@@ -13,7 +17,7 @@ export function itemPathOf({ plan, state }: Pick<RunView, 'plan' | 'state'>, at:
   return { itemPath: positions.with(-1, firstItemOf({ plan, state }, map, at.member)) };
 }
 
-/** The index of the item of a map's member. Of a chunk or batch, its first item. */
+/** Returns the index of the item of a map's member. For a chunk or batch, that is its first item. */
 export function firstItemOf({ plan, state }: Pick<RunView, 'plan' | 'state'>, map: MapStep, member: number): number {
   const nth = nthIn(plan, state.maps, { step: map.index, member });
   const grouping = groupingOf(map, state.maps.get(slotOf(plan, state.maps, map.index, member)));

@@ -1,3 +1,5 @@
+// Lists the items that one member of a map processes (one item, or a chunk or batch), so that users can see which input
+// a task failed on.
 import { cutText } from '#core/base/cut-text.ts';
 import { describedReferences } from '#core/celery/large-value.ts';
 import type { MapStep, PlanStep } from '#core/canvas/plan.ts';
@@ -17,13 +19,13 @@ export interface InMap {
   readonly member: number;
 }
 
-/** The items of a member with their values, each cut to `mostCharacters`. Throws as `itemsOfMap` does. */
+/** Returns the items of a member with their values, each truncated to `maxLength`. Throws as `itemsOfMap` does. */
 export function itemsWithValues(view: View, { step, member }: InMap, mostCharacters: number): readonly ShownItem[] {
   const { plan, state } = view;
   const map = mapAt(plan, step.map);
   const items = itemsOfMap(plan, state, map, member);
   const indexes = indexesOf(view, map, member, items.count);
-  // The range of a group that a client sent only counts its members.
+  // The range of a group that a client sent only numbers its members, so it has no values to show.
   if (plan.sent !== undefined && map.over.from === 'Range') return indexes.map((index) => ({ index }));
   return indexes.map((index) => {
     const text = describedReferences(textOf(items.item(index)));
@@ -31,7 +33,10 @@ export function itemsWithValues(view: View, { step, member }: InMap, mostCharact
   });
 }
 
-/** The items of a member as far as the slots tell them. Only the list says how long a last chunk is: it shows its first item. */
+/**
+ * Returns the item indexes of a member as far as the slots determine them. The length of the last chunk is known only
+ * from the list, so only its first item is returned.
+ */
 export function itemsWithoutValues(view: View, { step, member }: InMap): readonly ShownItem[] {
   const { plan, state } = view;
   const map = mapAt(plan, step.map);

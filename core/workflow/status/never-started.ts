@@ -1,14 +1,16 @@
+// Ends a Workflow that could never start, for example because no TaskQueue takes its first task, once it is cancelled
+// or its deadline has passed.
 import { durationText } from '#core/base/duration-text.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './verdict.ts';
 
 /**
- * Reasons that lie in the resources that users wrote. An unreachable connection is none of them: its Redis may hold the
- * run already. Once it is reachable again, the run ends like any other, with its handlers.
+ * The reasons that are caused by resources that users wrote. An unreachable connection is not among them, because its
+ * Redis may already hold the run. Once it is reachable again, the run ends like any other, with its handlers.
  */
 const byWhatIsWritten: ReadonlySet<WorkflowReason> = new Set(['NoQueue', 'RouteConflict', 'TemplateNotFound']);
 
-/** A Workflow that cannot begin yet, for example because no TaskQueue takes its first task. */
+/** A Workflow that cannot start yet. */
 export interface NeverStarted {
   /** Why it waits. */
   readonly why: { readonly reason: WorkflowReason; readonly message: string };
@@ -19,9 +21,8 @@ export interface NeverStarted {
 }
 
 /**
- * How such a Workflow ends: when it is cancelled, or when its deadline has passed since it was created. No handler
- * runs, because nothing was ever sent, and there may be no queue for handlers either. Undefined while it goes on
- * waiting.
+ * Returns the final verdict, or undefined while the Workflow keeps waiting. The deadline counts from its creation. No
+ * handler runs, because nothing was ever sent, and there may be no queue for handlers either.
  */
 export function endNeverStarted({ why, cancel, deadlineMs, ageMs }: NeverStarted): Verdict | undefined {
   const end = (reason: WorkflowReason, when: string): Verdict => ({

@@ -8,8 +8,8 @@ import type { TaskSlot } from './step-rows.ts';
 import { itemsAt } from './summary.ts';
 
 /**
- * For a run that only waits for another attempt of a task: which task failed, how, and when it is tried again.
- * Undefined if the run waits for something else.
+ * Builds the status message of a run that is only awaiting the retry of a task: which task failed, with what error, and
+ * when it is retried. Returns undefined if the run waits for something else.
  */
 export function nextAttemptText(
   view: ShownView,

@@ -1,3 +1,5 @@
+// Finds the attempts of a run that have exceeded a time limit (`waitLimit`, `expires`, `timeLimit`, or the timeout of
+// handlers), and when the next limit is reached. The operator then withdraws or fails them.
 import { limits } from '#core/base/limits.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import type { FailureType } from '#core/resources/reasons.ts';
@@ -11,22 +13,22 @@ import { dueTicks, isInFlight, readSlot, tickMs, type Slot } from '../state/slot
 import type { StepMember } from '../state/expanded-map.ts';
 
 /**
- * An attempt that waited or ran longer than it may. `Withdraw`: it ends only if its message can be taken back, since
+ * An attempt that has waited or run for too long. `Withdraw`: it ends only if its message can be withdrawn, since
  * otherwise a worker already has it. `Fail`: it ends in any case, because it was not sent yet or ran for too long.
  */
 export interface Overdue extends StepMember {
   readonly attempt: number;
   readonly by: 'Withdraw' | 'Fail';
   readonly type: Extract<FailureType, 'WaitLimitExceeded' | 'Expired' | 'TimeLimitExceeded' | 'HandlerTimeout'>;
-  /** For a task that waited, it blames the workers. */
+  /** For a task that waited, the message says that no worker took it. */
   readonly message: string;
-  /** For a task that waited: the words for its limit, such as `before it expired`. */
+  /** For a task that waited: a phrase for its limit, such as `before it expired`. */
   readonly limit?: string;
 }
 
 export interface OverdueAttempts {
   readonly overdue: readonly Overdue[];
-  /** When to look again, in ticks: the earliest limit that is not reached yet. */
+  /** When to check again, in ticks: the earliest deadline that has not been reached yet. */
   readonly nextTicks: number | undefined;
 }
 
@@ -37,8 +39,8 @@ interface Bound extends Pick<Overdue, 'by' | 'type' | 'message' | 'limit'> {
 const killGraceMs = limits.killGraceSeconds * 1_000;
 
 /**
- * Finds the overdue attempts among those that are due or in flight. Only tasks with a limit are looked at, and
- * handlers, which always have one. With `view.blocks`, unchanged parts are skipped until their next limit is reached.
+ * Checks the attempts that are due or in flight, but only of tasks with a limit and of handlers, which always have one.
+ * With `view.blocks`, unchanged parts are skipped until their next deadline.
  */
 export function overdueAttempts(view: RunView, nowTicks: number): OverdueAttempts {
   const overdue: Overdue[] = [];
@@ -97,7 +99,8 @@ function lookAt({ row, first, end }: PartOfRow, view: RunView, nowTicks: number)
 }
 
 function boundOf({ plan, state }: RunView, step: TaskStep, member: number, slot: Slot): Bound | undefined {
-  // A scheduled task that is called off is never sent. Its slot stays as it is, and no limit ends it.
+  // A scheduled task of a cancelled run or an aborted element is never sent. Its slot stays as it is, and no limit ends
+  // it.
   if (slot.state === 'Scheduled' && isCalledOff(plan, state, { step: step.index, member })) return undefined;
   const bounds = slot.state === 'Running' ? runningBounds(step, slot) : waitingBounds(step, slot, state.begunAtMs);
   // In Celery a callback may wait and run as long as any task.
@@ -138,8 +141,8 @@ function runningBounds({ path, timeLimitMs }: TaskStep, slot: Slot): readonly Bo
 }
 
 /**
- * Limits each handler, so that a lost one cannot keep a run from ending. Most workers do not report when they begin a
- * task, so a handler that was not seen running has the time for waiting and running together.
+ * Limits each handler, so that a lost one cannot keep a run from ending. Most workers do not report when they start a
+ * task, so a handler that was not seen running gets the time for waiting and running together.
  */
 function handlerBound({ path, waitLimitMs, timeLimitMs }: TaskStep, slot: Slot): Bound {
   const defaultMs = limits.handlerSeconds * 1_000;

@@ -1,3 +1,5 @@
+// Finds the tasks in a Workflow's status that are waiting for a worker, so that `status.ts` can report why nobody takes
+// them from their queues.
 import type { HandlerStatus, StepStatus } from '#core/resources/workflow-status.ts';
 import { endOf, mapsWithin } from '../state/expanded-map.ts';
 import type { RunState } from '../state/run-state.ts';
@@ -5,8 +7,8 @@ import type { RunView } from '../evaluate/run-view.ts';
 import { slotStateAt } from '../state/slots.ts';
 
 /**
- * Slots of the tasks in status that wait for a worker or are held back. For a map, the slot of the first member that
- * was sent and has not begun.
+ * Returns the state slots of the listed tasks that are queued or held. For a map, it returns the slot of the first
+ * member that was sent and has not started.
  */
 export function slotsForWorkers(
   { plan, state }: RunView,
@@ -24,14 +26,14 @@ function waits({ state }: { readonly state: string }): boolean {
   return state === 'Queued' || state === 'Held';
 }
 
-/** The slot of a map's first task that was sent and has not begun, if there is one. */
+/** Returns the slot of a map's first task that was sent and has not started, if there is one. */
 export function queuedMember({ maps, slots }: RunState, map: number): readonly number[] {
   for (const [base, end] of slotsOfMap(maps, map))
     for (let at = base; at < end; at += 1) if (slotStateAt(slots, at) === 'Published') return [at];
   return [];
 }
 
-/** The stretches of slots that belong to the members of an outermost map, those of inner maps included. */
+/** Returns the ranges of slots that belong to the members of an outermost map, including those of inner maps. */
 export function slotsOfMap(maps: RunState['maps'], map: number): readonly (readonly [base: number, end: number])[] {
   if (!maps.has(map)) return [];
   return [...mapsWithin(maps, [map])].map((each) => [maps.get(each)?.base ?? 0, endOf(maps.get(each))]);

@@ -1,38 +1,41 @@
+// Throttles the writes of a Workflow's status to spare the API server. It compares the last written status with the
+// current one, and decides whether to write now, later or not at all. The more important a change is, the sooner it is
+// written.
 import { msOf } from '#core/base/iso-date.ts';
 import { limits } from '#core/base/limits.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { chosenStopsIn, gistOfCause } from '#core/why/shown-cause.ts';
 
-/** The shortest pause between two writes of a status. The first and the last write do not wait for it. */
+/** Minimum interval between two writes of a status. The first and the last write do not wait for it. */
 export const leastPauseMs = 1_000;
 /** Any difference is written after this time at the latest. */
 const longestPauseMs = 600_000;
-/** Progress is news when it has changed by this many percentage points. */
+/** Progress is worth a write when it has changed by this many percentage points. */
 const progressPoints = 5;
 
 /** Whether a status is to be written now, later, or not at all. */
 export type StatusDue = { readonly write: 'Now' | 'No' } | { readonly write: 'Later'; readonly afterMs: number };
 
 export interface StatusTimes {
-  /** When this operator last wrote it; undefined when it never did. */
+  /** When this operator last wrote the status. Undefined if it never did. */
   readonly writtenAtMs: number | undefined;
-  /** When the run began; undefined for a Workflow without one. */
+  /** When the run began. Undefined for a Workflow without a run. */
   readonly begunAtMs: number | undefined;
   readonly nowMs: number;
   /** Whether this operator's last write was the first one of its state and round. Default false. */
   readonly wasTurn?: boolean | undefined;
-  /** Whether tasks are not sent before the status is written. Default false. */
+  /** Whether tasks cannot be sent until the status is written. Default false. */
   readonly isAwaited?: boolean | undefined;
 }
 
 interface News {
   readonly is: (shown: WorkflowStatus, next: WorkflowStatus, times: StatusTimes) => boolean;
-  /** The least time since the last write, by the run's age. The older a run, the less a moment matters. */
+  /** Minimum time since the last write, given the run's age. The older a run is, the less a short delay matters. */
   readonly pauseMs: (ageMs: number) => number;
 }
 
 /**
- * Which differences are worth a write, and how soon. With these pauses the status of an hour's run is written about
+ * Which differences are worth a write, and how soon. With these intervals the status of a one-hour run is written about
  * thirty times, whatever its size.
  */
 const news: readonly News[] = [
@@ -41,7 +44,7 @@ const news: readonly News[] = [
   { is: hasFallenSilent, pauseMs: () => leastPauseMs },
   { is: hasOutlastedEstimate, pauseMs: () => leastPauseMs },
   { is: hasFirstRunning, pauseMs: () => 2_000 },
-  // Whoever has mended something looks at once whether it helped.
+  // A user who has fixed something checks at once whether it helped.
   { is: isLetGo, pauseMs: () => 2_000 },
   { is: waitsForOthers, pauseMs: (ageMs) => between(2_000, ageMs / 3, 60_000) },
   // People who suspend a Workflow want to know when nothing runs any more.
@@ -58,8 +61,8 @@ const news: readonly News[] = [
 ];
 
 /**
- * Decides when to write a status. To spare the API server this is at the beginning, at the end, and for news in
- * between, but never twice a second.
+ * Decides when to write a status: at the start, at the end, and for significant changes in between, but never twice a
+ * second.
  */
 export function statusDue(shown: WorkflowStatus | undefined, next: WorkflowStatus, times: StatusTimes): StatusDue {
   if (shown?.state === undefined || next.finishedAt !== undefined) return { write: 'Now' };
@@ -71,8 +74,8 @@ export function statusDue(shown: WorkflowStatus | undefined, next: WorkflowStatu
 }
 
 /**
- * How long after the last write a status is due because running tasks reported something new. Undefined if they did
- * not. Separate from `statusDue`, because the caller limits how many statuses are written for this.
+ * Returns how long after the last write a status is due because running tasks reported something new, or undefined if
+ * they did not. Separate from `statusDue`, because the caller limits how many statuses are written for this reason.
  */
 export function reportDueMs(shown: WorkflowStatus | undefined, next: WorkflowStatus): number | undefined {
   const isNews = next.detailedProgress !== shown?.detailedProgress || told(shown) !== told(cutAs(shown, next));
@@ -80,8 +83,8 @@ export function reportDueMs(shown: WorkflowStatus | undefined, next: WorkflowSta
 }
 
 /**
- * The next status with as many steps as are shown. A status that was too large lost its last steps, and what is not shown
- * is no news.
+ * Truncates the next status to as many steps as the written one has. A status that was too large lost its last steps,
+ * and changes in those do not count.
  */
 function cutAs(shown: WorkflowStatus | undefined, next: WorkflowStatus): WorkflowStatus {
   const length = shown?.steps?.length ?? Infinity;
@@ -102,8 +105,9 @@ export function isTurn(shown: WorkflowStatus | undefined, next: WorkflowStatus):
 }
 
 /**
- * Whether the first task runs, of the run or since it turned. The status before cannot show that, because it is written
- * before any message is sent. Later on a status often shows the moment between two tasks, and the next task is no news.
+ * Whether the first task is running, of the run or since its last transition. The previous status cannot show that,
+ * because it is written before any message is sent. Later on, a status often shows the gap between two tasks, and the
+ * next task is not worth a write.
  */
 function hasFirstRunning(shown: WorkflowStatus, next: WorkflowStatus, { wasTurn = false }: StatusTimes): boolean {
   const isFirst = wasTurn || (shown.done ?? 0) === 0;
@@ -114,7 +118,8 @@ function hasTurned(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   if (isTurn(shown, next)) return true;
   if ((shown.failed ?? 0) === 0 && (next.failed ?? 0) > 0) return true;
   if (shown.failedHandler === undefined && next.failedHandler !== undefined) return true;
-  // In the states of `counting`, the message only has progress and what the run waits for. Other rules judge these.
+  // In the states of `progressStates`, the message only has progress and what the run waits for. Other rules cover
+  // those.
   return messageOf(shown) !== messageOf(next) && !counting.has(next.state);
 }
 
@@ -132,13 +137,16 @@ function hasProgressed(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   return next.total !== undefined && Math.abs(percentDone(next) - percentDone(shown)) >= progressPoints;
 }
 
-/** Whether a step began or ceased to wait for the same cached call in a Workflow. */
+/** Whether a step started or stopped waiting for an equal cached call in a Workflow. */
 function waitsForOthers(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   const waitOf = ({ steps = [] }: WorkflowStatus) => steps.find(({ waitsFor }) => waitsFor !== undefined)?.waitsFor;
   return waitOf(shown) !== waitOf(cutAs(shown, next));
 }
 
-/** Whether a person has ended a stop that status names. Broken pools may come and go by themselves. */
+/**
+ * Whether a user has removed a cause of waiting that the status names, such as a paused queue. Broken pools do not
+ * count, because they may come and go by themselves.
+ */
 function isLetGo(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   const [before, now] = [chosenStopsIn(messageOf(shown)), chosenStopsIn(messageOf(next))];
   return next.total !== undefined && before.some((stop) => !now.includes(stop));
@@ -148,7 +156,10 @@ function hasComeToRest(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   return next.state === 'Suspended' && (shown.running ?? 0) > 0 && next.running === 0;
 }
 
-/** Whether these changed: what tasks report, which ones run, whether the run only waits for a timer or a worker. */
+/**
+ * Whether any of these changed: what tasks report, which ones are running, or whether the run only waits for a timer or
+ * a worker.
+ */
 function hasReported(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   if (next.total === undefined) return false;
   if (shown.step !== next.step || shown.unservedQueue !== next.unservedQueue) return true;

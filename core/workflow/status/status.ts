@@ -1,3 +1,5 @@
+// Builds a Workflow's `status` from a snapshot of its run: the `Succeeded` condition, task counts, steps, failures and
+// the result. It is pure; the Workflow controller writes the status.
 import { defined } from '#core/base/defined.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
 import { durationText } from '#core/base/duration-text.ts';
@@ -19,29 +21,29 @@ import { shownResult, summarise, type Summary } from './summary.ts';
 import { verdictOf, type Verdict, type VerdictInput } from './verdict.ts';
 import { withWhereabouts, type WhereSource } from './whereabouts.ts';
 
-/** What the status of a run is computed from. */
+/** Everything from which the status of a run is computed. */
 export interface RunReport {
   readonly identity: RunIdentity;
   readonly view: RunView;
   readonly rev: number;
-  /** Milliseconds since 1970, by the clock of the run's Redis. */
+  /** Epoch milliseconds, by the clock of the run's Redis. */
   readonly begunAtMs: number;
   readonly suspended: boolean;
-  /** The present value of `spec.deadline`. */
+  /** The current value of `spec.deadline`. */
   readonly deadlineMs?: number | undefined;
   readonly reports: Reports;
-  /** The last errors of tasks that are tried again. */
+  /** The last errors of tasks that are being retried. */
   readonly lastErrors?: LastErrors | undefined;
   /** The workers and the queues of tasks, as far as they are known. */
   readonly workers?: WhereSource['workers'];
   readonly queueOf?: WhereSource['queueOf'];
-  /** The value of `spec.retryFailed` that the latest round answered. */
+  /** The value of `spec.retryFailed` for which the latest round was started. */
   readonly retried?: number | undefined;
-  /** What loss of data in Redis has cost since the run began. */
+  /** What data loss in Redis has cost since the run began. */
   readonly lost?: LostStatus | undefined;
   readonly stopped?: VerdictInput['stopped'];
   readonly blocked?: VerdictInput['blocked'];
-  /** Why no worker takes a slot's task from its queue, if a person has to do something. */
+  /** Returns why no worker takes a slot's task from its queue, if that needs a user's intervention. */
   readonly causeOf?: ((slot: number) => QueueCause | undefined) | undefined;
   readonly error?: VerdictInput['error'];
   readonly silentWorker?: WorkflowStatus['silentWorker'];
@@ -51,7 +53,7 @@ export interface RunReport {
 export interface StatusContext {
   readonly generation: number;
   readonly nowMs: number;
-  /** Writes RFC 3339; the core has no clock and no calendar. */
+  /** Formats a time as RFC 3339. It is injected, because the core has no clock and no calendar. */
   readonly timeText: (ms: number) => string;
   readonly previous?: WorkflowStatus | undefined;
   /** Whether to show what tasks return, report and raise. If not, only the types of errors are shown. */
@@ -60,14 +62,17 @@ export interface StatusContext {
 
 const untold: Reports = new Map();
 
-/** The whole status of a run, except for its home. As a merge patch, it removes nothing that it does not name. */
+/**
+ * Returns the complete status of a run, except for its home. As a merge patch, it removes nothing that it does not
+ * name.
+ */
 export function statusOf(report: RunReport, context: StatusContext): WorkflowStatus {
   return withCacheStatus(ownStatusOf(report, context), report, context.previous);
 }
 
 function ownStatusOf(report: RunReport, context: StatusContext): WorkflowStatus {
   const { identity, view, rev, begunAtMs, retried = 0, lost, silentWorker } = report;
-  // Reports belong to the task's author, as results do.
+  // Progress reports are the task's own data, so they are hidden when results are.
   const reports = context.showResult ? report.reports : untold;
   const shown = { ...view, areDiscreet: !context.showResult };
   const summary = summarise(identity, shown, reports);
@@ -114,8 +119,8 @@ function roundOf({ round, roundsAt }: RunIdentity): Pick<VerdictInput, 'round' |
 }
 
 /**
- * The causes of the shown tasks that wait for a worker. There are none while a run is suspended or being cancelled,
- * because then it needs no workers.
+ * Returns why the listed tasks wait for a worker. Returns nothing while a run is suspended or being cancelled, because
+ * then it needs no workers.
  */
 function causesOf({ view, suspended, causeOf }: RunReport, summary: Summary): readonly QueueCause[] {
   const { evaluation, state } = view;
@@ -138,7 +143,10 @@ function waitOf(
   };
 }
 
-/** When the next scheduled task is due. Given only while nothing else goes on, because then the run waits for it. */
+/**
+ * Returns when the next scheduled task is due, but only while nothing else is in progress, because then the run waits
+ * for it.
+ */
 function nextDueAtOf(
   { evaluation, state }: RunView,
   { running, held }: Summary,
@@ -148,7 +156,7 @@ function nextDueAtOf(
   return timeText(state.begunAtMs + evaluation.nextDueTicks * tickMs);
 }
 
-/** The fields of status that tell how a Workflow stands, with or without a run. */
+/** Returns the status fields that give a Workflow's overall state, with or without a run. */
 export function verdictStatus(verdict: Verdict, context: StatusContext, begunAtMs: number | undefined): WorkflowStatus {
   const { nowMs, timeText, generation } = context;
   const hasEnded = verdict.status !== 'Unknown';
@@ -172,7 +180,7 @@ function conditionOf(verdict: Verdict, { previous, nowMs, timeText, generation }
 /** Reasons after which a Workflow without a run never gets one. */
 const endings: ReadonlySet<WorkflowReason> = new Set(['Invalid', 'SpecChanged', 'DataLost']);
 
-/** The verdict on a Workflow without a run: it cannot be run, or waits for something before it can begin. */
+/** Returns the verdict on a Workflow without a run: it cannot be run, or waits for something before it can begin. */
 export function waitingVerdict(reason: WorkflowReason, message: string): Verdict {
   return { status: endings.has(reason) ? 'False' : 'Unknown', reason, message };
 }

@@ -1,3 +1,5 @@
+// Builds `status.steps` of a Workflow: one row for each task outside maps and one for each map, whatever its size, with
+// its state and progress.
 import { limits } from '#core/base/limits.ts';
 import { stepAt, type MapStep, type PlanStep, type TaskStep } from '#core/canvas/plan.ts';
 import type { StepStatus } from '#core/resources/workflow-status.ts';
@@ -9,7 +11,7 @@ import { begunMapsOf } from '../state/begun-map.ts';
 import { forEachSlotOf } from '../state/layout.ts';
 import { readSlot, type SlotState } from '../state/slots.ts';
 
-/** One member of a task, and its slot. */
+/** One member of a task step, and its state slot. */
 export interface TaskSlot {
   readonly step: TaskStep;
   readonly member: number;
@@ -28,8 +30,8 @@ const worth: Record<ElementState, number> = {
 };
 
 /**
- * One row for each task outside of maps and one for each map, whatever its size. If there are too many, failed steps
- * are chosen first, then active ones, then the rest. The list itself is in the order of the spec.
+ * If there are too many rows, failed steps are chosen first, then active ones, then the rest. The list itself is in the
+ * order of the spec.
  */
 export function rowsOf(run: RunIdentity, view: RunView, reports: Reports): readonly StepStatus[] {
   const { plan, evaluation } = view;
@@ -68,7 +70,10 @@ function shownReport({ state, done, total }: Report): Pick<StepStatus, 'report' 
   return { report: state, ...(progress === undefined ? {} : { progress }) };
 }
 
-/** The row of an inner map stands for all maps of that step. Its progress counts the members of those that have begun. */
+/**
+ * The row of an inner map covers all instances of that step. Its progress counts the members of those that are
+ * expanded.
+ */
 function mapRow(view: RunView, map: MapStep): StepStatus {
   const { plan, state, evaluation } = view;
   const each = stepAt(plan, map.each);
@@ -93,7 +98,9 @@ function mapRow(view: RunView, map: MapStep): StepStatus {
   return { ...row, progress: `${ended}/${count}`, ...badEnds, ...heldBackOf(map, waiting) };
 }
 
-/** The state that all members of a step have together. A step without any waits until the map around it has ended. */
+/**
+ * Returns the combined state of all members of a step. A step without any is waiting until the enclosing map has ended.
+ */
 export function stateOfAll(view: RunView, step: PlanStep): ElementState {
   const { plan, state, evaluation } = view;
   if (step.map === -1) return evaluation.states[step.index] ?? 'Waiting';
@@ -103,12 +110,12 @@ export function stateOfAll(view: RunView, step: PlanStep): ElementState {
   return isOver(stateOfAll(view, stepAt(plan, step.map))) ? 'Skipped' : 'Waiting';
 }
 
-/** The members of a map that has begun wait only for its `maxParallel`. */
+/** The members of an expanded map can be waiting only because of its `maxParallel`. */
 function heldBackOf({ maxParallel }: MapStep, waiting: number): Pick<StepStatus, 'heldBack'> {
   return maxParallel === undefined || waiting === 0 ? {} : { heldBack: waiting };
 }
 
-/** The state of one member of a task, and the id of its latest attempt. */
+/** Returns the displayed state of one member of a task, and the id of its latest attempt. */
 export function shownSlot(
   run: RunIdentity,
   { plan, state, evaluation }: RunView,
@@ -123,7 +130,7 @@ export function shownSlot(
   };
 }
 
-/** A state in the words of `status.steps`. */
+/** Translates an internal state to the name that `status.steps` uses. */
 export function shownState(state: ElementState, slot: SlotState): string {
   if (state !== 'Active') return slot === 'Lost' ? 'Lost' : state;
   if (slot === 'Waiting') return 'Held';

@@ -1,3 +1,5 @@
+// Aggregates the state slots of a run into the task counts and the lists of failures, handlers and steps that a
+// Workflow's status shows.
 import { defined } from '#core/base/defined.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import { strictJson } from '#core/base/python-json.ts';
@@ -23,7 +25,7 @@ import { firstItemOf, itemPathOf } from './item-path.ts';
 import { isUnavailable } from '../values/value-failure.ts';
 import { itemsOfMember, mapAt, valueOf } from '../values/value.ts';
 
-/** The counts and lists that status shows of a run. Their size is limited, whatever the size of the run. */
+/** The size of a summary is limited, whatever the size of the run. */
 export interface Summary {
   readonly done: number;
   readonly total: number;
@@ -40,7 +42,7 @@ export interface Summary {
   readonly failedHandler?: string;
   readonly succeeded: number;
   readonly passedOver: number;
-  /** The tasks that ended their chain, in words. */
+  /** A sentence about the tasks that ended their chain early. */
   readonly endedChains?: string;
   /** For a failed run: the failure that made it fail. */
   readonly why?: StepFailure;
@@ -48,7 +50,7 @@ export interface Summary {
   readonly stopped?: StepFailure;
 }
 
-/** What one pass over all slots finds. */
+/** What one scan of all slots finds. */
 interface Tally {
   done: number;
   total: number;
@@ -58,7 +60,7 @@ interface Tally {
   passedOver: number;
   readonly active: Set<string>;
   readonly failures: FailedSlot[];
-  /** Elements with more failures than they allow. They count as no task. */
+  /** Elements that aborted. They do not count as tasks. */
   readonly givenUp: FailedSlot[];
   readonly cancelled: TaskSlot[];
 }
@@ -86,7 +88,10 @@ function tallyOf(view: RunView, failedHandlers: FailedHandlers): Tally {
   return tally;
 }
 
-/** The counts of the summary. They need no results, but only with those does a cancelled task count as done. */
+/**
+ * Returns only the counts of the summary. They need no retained texts, except that a cancelled task counts as done only
+ * if it has one.
+ */
 export function countTasks(view: RunView): Pick<Summary, 'done' | 'total' | 'running' | 'failed'> {
   const { done, total, running, failed } = tallyOf(view, { count: 0, few: [] });
   return { done, total, running, failed };
@@ -143,11 +148,11 @@ function callName({ name, task }: TaskSlot['step']): string {
   return name ?? task;
 }
 
-/** Counts a cancelled task as done only if it was under way. The others never began, and have no kept text. */
+/** Counts a cancelled task as done only if it was in progress. The others never began, and have no retained text. */
 function countCancelled(tally: Tally, { plan, state }: RunView, task: TaskSlot): void {
   if (state.kept.get(task.at) === undefined) return;
   tally.done += 1;
-  // If this task was not called off, somebody revoked it, and that is why the run ended.
+  // If the engine did not cancel this task, somebody revoked it, and that is why the run ended.
   const wasCalledOff = isCalledOff(plan, state, { step: task.step.index, member: task.member });
   addFew(wasCalledOff ? tally.cancelled : tally.failures, task);
 }
@@ -168,7 +173,10 @@ function countFailedItself(tally: Tally, { plan, state }: RunView, composite: Pl
   });
 }
 
-/** What made the root fail. Undefined while the run goes on, and if a cancel ended it before anything failed. */
+/**
+ * Returns what made the root fail. Undefined while the run is in progress, and if a cancel ended it before anything
+ * failed.
+ */
 function whyItFailed(view: RunView): FailedSlot | undefined {
   const { plan, state, evaluation } = view;
   const root = evaluation.states[0] ?? 'Waiting';
@@ -181,7 +189,9 @@ function addFew<T>(list: T[], task: T): void {
   if (list.length < limits.statusFailures) list.push(task);
 }
 
-/** Prefers a task that was running. The type of one that waited is `Cancelled`: the operator took its message back. */
+/**
+ * Prefers a task that was running. The type of one that was waiting is `Cancelled`: the operator withdrew its message.
+ */
 function firstStopped(stopped: readonly StepFailure[]): Pick<Summary, 'stopped'> {
   const first = stopped.find(({ type }) => type !== 'Cancelled') ?? stopped[0];
   return first === undefined ? {} : { stopped: first };
@@ -211,7 +221,7 @@ function attemptOf({ state }: RunView, at: number): Pick<StepFailure, 'attempt'>
   return attempt === 0 ? {} : { attempt };
 }
 
-/** The item of a map's member, or its items. The last chunk of a list may be shorter than the others. */
+/** Returns the item of a map's member, or its items. The last chunk of a list may be shorter than the others. */
 export function itemsAt(
   view: RunView,
   step: PlanStep,
@@ -238,7 +248,10 @@ function elementPlace({ step, member }: Pick<FailedSlot, 'step' | 'member'>) {
   return { step: step.index, path: step.path, ...nameOf(step), ...(step.map === -1 ? {} : { member }) };
 }
 
-/** The final result for status, as JSON that the API server accepts. Undefined if it is too large or not available. */
+/**
+ * Returns the final result for status, as JSON that the API server accepts. Undefined if it is too large or not
+ * available.
+ */
 export function shownResult({ plan, state, evaluation }: RunView): { readonly value: unknown } | undefined {
   const root = evaluation.states[0] ?? 'Waiting';
   if (!isOver(root) || !isDone(root)) return undefined;

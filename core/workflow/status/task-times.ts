@@ -1,3 +1,5 @@
+// Reconstructs when the steps of a run became due and when they ended. A state slot stores only the time of its last
+// change, so a step's due time is derived from the end times of its dependencies.
 import { isHandler } from '#core/canvas/members.ts';
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { membersAt } from '../state/begun-map.ts';
@@ -7,10 +9,7 @@ import { dueTicks, hasEnded, slotStateAt, tickMs, ticksAt } from '../state/slots
 
 type TimedState = Pick<RunState, 'slots' | 'maps' | 'begunAtMs'>;
 
-/**
- * When the tasks of a run could begin, as far as its slots tell: a slot has one time, that of its last change. All times
- * are ticks since the run began.
- */
+/** The due and end times of the steps of one run. All times are ticks since the run began. */
 export class TaskTimes {
   readonly #plan: Plan;
   readonly #state: TimedState;
@@ -21,7 +20,7 @@ export class TaskTimes {
   readonly #ends = new Map<number, number>();
   #endBeforeLast: number | undefined;
 
-  /** `roundsAt`: when rounds 1, 2, … began. */
+  /** `roundsAt` has the times at which rounds 1, 2, … began. */
   constructor(plan: Plan, state: TimedState, roundsAt: readonly number[]) {
     this.#plan = plan;
     this.#state = state;
@@ -34,8 +33,8 @@ export class TaskTimes {
   }
 
   /**
-   * When the task could begin for the first time in its round: what it needs had ended, and its countdown or eta had
-   * passed. Call it only for tasks that are due or were sent.
+   * When the task could first start in its round: its dependencies had ended, and its countdown or eta had passed. Call
+   * it only for tasks that are due or were sent.
    */
   dueAt(step: PlanStep, member: number): number {
     const at = slotOf(this.#plan, this.#state.maps, step.index, member);

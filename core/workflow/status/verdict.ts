@@ -1,3 +1,5 @@
+// Decides the `Succeeded` condition of a Workflow: its status, its reason (Running, Suspended, Failed and so on), and a
+// message that says how far the run is or why it ended.
 import { durationText } from '#core/base/duration-text.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { LostStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
@@ -11,7 +13,7 @@ import { failedElement, failureText } from './failure-text.ts';
 import { failedHandlersText } from './handler-rows.ts';
 import type { Summary } from './summary.ts';
 
-/** The condition Succeeded, without its times. */
+/** The `Succeeded` condition, without its timestamps. */
 export interface Verdict {
   readonly status: 'True' | 'False' | 'Unknown';
   readonly reason: WorkflowReason;
@@ -29,26 +31,26 @@ export interface VerdictInput {
   readonly round?: number;
   readonly roundAtMs?: number;
   readonly lost?: LostStatus | undefined;
-  /** Why the run was stopped for good. */
+  /** Why the run was stopped permanently. */
   readonly stopped?: { readonly reason: WorkflowReason; readonly message: string } | undefined;
   /** Why a due step waits. */
   readonly blocked?: { readonly path: string; readonly reason: WorkflowReason; readonly message: string } | undefined;
-  /** When the next timer is due, if nothing else goes on. */
+  /** When the next timer is due, if nothing else is in progress. */
   readonly nextDueAt?: string | undefined;
-  /** If that timer is for another attempt of a task: which task, and why. */
+  /** If that timer is for a retry: which task is retried, and why. */
   readonly nextAttempt?: string | undefined;
   /** Why no worker takes the run's tasks. */
   readonly cause?: Cause | undefined;
-  /** A worker that has a task of the run and no longer says anything. */
+  /** An unresponsive worker that has a task of the run. */
   readonly silentWorker?: WorkflowStatus['silentWorker'];
-  /** Why the run could not go on at its last turn. */
+  /** Why the run could not make progress in its last pass. */
   readonly error?: { readonly reason: WorkflowReason; readonly message: string } | undefined;
 }
 
 /** The states of a handler that has not ended, as status shows them. */
 const underWay: ReadonlySet<string> = new Set(['Held', 'Queued', 'Running', 'Retrying', 'Scheduled']);
 
-/** What the condition Succeeded says about a run. The first case that applies decides. */
+/** Returns the condition for a run. The first case that applies decides. */
 export function verdictOf(input: VerdictInput): Verdict {
   const { evaluation, stopped, error } = input;
   if (stopped !== undefined)
@@ -108,7 +110,7 @@ function cancellingText(input: VerdictInput): string {
   return `${progressText(input)}; ${why}, and what runs was asked to stop: ${running} ${running === 1 ? 'task' : 'tasks'}`;
 }
 
-/** The cost of data loss, as the condition and an event show it. */
+/** Describes the cost of data loss, for the condition and for an Event. */
 export function lostText({ times, sentAgain, runAgain }: LostStatus): string {
   const often = times === 1 ? '' : ` ${times} times`;
   const sent = sentAgain === 1 ? '1 task was sent again' : `${sentAgain} tasks were sent again`;
@@ -148,8 +150,8 @@ function cancelText(input: VerdictInput): string {
 }
 
 /**
- * Why the deadline ended the run. If the last round began after the deadline, it could run nothing, and neither could
- * another one, so the text names the way out.
+ * Says why the deadline ended the run. If the last round began after the deadline, it could run nothing, and neither
+ * could another one, so the text includes the fix.
  */
 function deadlineText({ deadlineMs, round = 0, roundAtMs = 0 }: VerdictInput): string {
   const deadline = deadlineMs === undefined ? 'its deadline' : `its deadline of ${durationText(deadlineMs)}`;

@@ -1,3 +1,4 @@
+// Adds to the rows of a Workflow's status where each task waits, runs or ran: its TaskQueue, WorkerPool and pod.
 import { cutText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
@@ -13,22 +14,22 @@ import type { Summary } from './summary.ts';
 import { hasInnerMaps, placeOfSlot } from '../state/expanded-map.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 
-/** Where a task waits, runs or ran, as far as that is known. */
+/** The location of a task, as far as it is known. */
 type Whereabouts = Pick<StepStatus, 'member' | 'queue' | 'pool' | 'worker'>;
 
-/** The workers of tasks, by slot, with their nodenames. Each has or had this attempt of its task. */
+/** The nodename of the worker that runs or ran a task, and for which attempt, by slot. */
 export type Workers = ReadonlyMap<number, { readonly attempt: number; readonly worker: string }>;
 
 export interface WhereSource {
   readonly view: RunView;
   readonly workers?: Workers | undefined;
-  /** The TaskQueue of a slot's task; undefined while there is none. */
+  /** Returns the TaskQueue of a slot's task, or undefined while there is none. */
   readonly queueOf?: ((slot: number) => string | undefined) | undefined;
 }
 
 type Rows = Pick<Summary, 'steps' | 'failures' | 'notStopped' | 'handlers'>;
 
-/** Adds queue, pool and worker to the rows of a status. `shown`: the present status. */
+/** Adds queue, pool and worker to the rows of a status. `shown` is the status that was written last. */
 export function withWhereabouts(rows: Rows, source: WhereSource, shown: WorkflowStatus | undefined): Rows {
   const before = new Map(shown?.steps?.map((row) => [row.taskId, row]));
   const placeOfHandler = handlerPlaces(source.view, rows.handlers);
@@ -36,10 +37,10 @@ export function withWhereabouts(rows: Rows, source: WhereSource, shown: Workflow
     whereaboutsOf(source, { step, member });
   return {
     steps: rows.steps.map((row) => {
-      // The row of an inner map stands for many maps. That of the outermost one says where their tasks are.
+      // The row of an inner map covers many instances. That of the outermost map says where their tasks are.
       if (stepAt(source.view.plan, row.id).map !== -1) return row;
       const found = of({ step: row.id });
-      // A worker reports only once that it has a task, so what an earlier operator heard is kept.
+      // A worker reports only once that it has a task, so keep what an earlier operator wrote into the status.
       const { pool, worker } = found.worker === undefined ? (before.get(row.taskId) ?? {}) : found;
       return { ...row, ...found, ...(row.taskId === undefined ? {} : defined({ pool, worker })) };
     }),
@@ -67,14 +68,17 @@ function whereaboutsOf(source: WhereSource, place: StepMember): Whereabouts {
   return { ...queueAt(source, isActive || wasSent ? at : undefined), ...workerAt(source, place, at) };
 }
 
-/** The members of a map may pass through several queues. The one in which a task waits explains most. */
+/** The members of a map may pass through several queues. The one in which a task is waiting is the most informative. */
 function whereaboutsOfMap(source: WhereSource, map: number): Whereabouts {
   const { state } = source.view;
   const [slot = firstDueOf(source.view, map)] = queuedMember(state, map);
   return { ...queueAt(source, slot), ...lastOfMap(source, map) };
 }
 
-/** The first slot of the members. If that is an inner map's, it has no queue, so the first due task in there counts. */
+/**
+ * Returns the first slot of the members. With inner maps that slot may have no queue, so the first due task within is
+ * used.
+ */
 function firstDueOf({ plan, state, evaluation }: RunView, map: number): number | undefined {
   const step = stepAt(plan, map);
   if (step.kind !== 'Map' || !hasInnerMaps(state.maps)) return state.maps.get(map)?.base;
@@ -82,7 +86,10 @@ function firstDueOf({ plan, state, evaluation }: RunView, map: number): number |
   return evaluation.due.find((at) => isWithin(placeOfSlot(state.maps, at).step));
 }
 
-/** The worker of a map's last member in flight, since people ask for it. Empty while several are in flight. */
+/**
+ * Returns the worker of a map's only remaining member in flight, which users want to find. Empty while several are in
+ * flight.
+ */
 function lastOfMap(source: WhereSource, map: number): Pick<StepStatus, 'member' | 'pool' | 'worker'> {
   const { state, evaluation } = source.view;
   let last: number | undefined;
@@ -115,12 +122,15 @@ function workerAt({ view, workers }: WhereSource, place: StepMember, at: number)
   return worker === undefined ? {} : shownWorker(worker);
 }
 
-/** The nodename of a Celery worker in a pod of a Deployment, whose name ends in two parts that Kubernetes makes up. */
+/**
+ * Matches the nodename of a Celery worker in a pod of a Deployment, whose name ends in two parts that Kubernetes
+ * generates.
+ */
 const celeryInPod = /^celery@([-a-z0-9.]+-[bcdfghjklmnpqrstvwxz2456789]{5,10}-[bcdfghjklmnpqrstvwxz2456789]{5})$/;
 
 /**
- * Our nodenames are like `pool@pod`, and a pod's name begins with its pool's. Those of Celery name only the pod. Others
- * are shown as they are.
+ * Extracts pool and pod from a nodename. Those of Arpeggio's workers are `pool@pod`, and a pod's name begins with its
+ * pool's. Those of Celery name only the pod. Others are shown unchanged.
  */
 export function shownWorker(nodename: string): Pick<Whereabouts, 'pool' | 'worker'> {
   const name = cutText(plainLine(nodename), limits.nodenameCharacters);

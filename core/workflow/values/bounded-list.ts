@@ -6,8 +6,9 @@ import type { RunState } from '../state/run-state.ts';
 import { ResultTooLarge } from '../state/value-errors.ts';
 
 /**
- * Makes the text of a list. A list that is too long is refused by the lengths of its parts, before they are joined: the
- * list of a wide map may exceed the longest possible string.
+ * Builds the JSON list of the results of a group or map, within a size limit. A list that is too long is rejected by
+ * the lengths of its parts, before they are joined, because the list of a wide map may exceed the longest possible
+ * string.
  */
 export class BoundedList {
   readonly #most: number;

@@ -1,3 +1,5 @@
+// Finds the retained task result that is the value of an element, so that a list can be passed by reference to such
+// results without reading them.
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';
@@ -5,13 +7,16 @@ import type { RunState } from '../state/run-state.ts';
 import { slotStateAt } from '../state/slots.ts';
 import { isBroken } from './whole.ts';
 
-/** A text that a run keeps, by its slot and its approximate length. */
+/** A result that a run retains: its slot and its approximate length. */
 export interface KeptSource {
   readonly slot: number;
   readonly length: number;
 }
 
-/** The kept text that is, unchanged, the value of a finished element within a list. Undefined if there is none. */
+/**
+ * Returns the retained result that is, unchanged, the value of a finished element within a list. Undefined if there is
+ * none.
+ */
 export function keptSourceOf(plan: Plan, state: RunState, { step: index, member }: StepMember): KeptSource | undefined {
   for (let step = plan.steps[index]; step !== undefined;) {
     const slot = slotOf(plan, state.maps, step.index, member);

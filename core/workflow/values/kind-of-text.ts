@@ -1,3 +1,4 @@
+// Names the type of a JSON text ("a list", "an object") for error messages, which must not reveal the value itself.
 import type { JsonText } from '#core/base/json-text.ts';
 
 const kinds: Readonly<Record<string, string>> = {
@@ -9,7 +10,7 @@ const kinds: Readonly<Record<string, string>> = {
   f: 'a boolean',
 };
 
-/** What a JSON text is, for a message. The value itself may be shown to nobody. */
+/** Judges by the first character, without parsing. */
 export function kindOfText(text: JsonText): string {
   return kinds[text.trimStart().charAt(0)] ?? 'a number';
 }

@@ -1,20 +1,24 @@
+// Counts the items of a map whose input is the output of a map with `chunk` or `batch`, and so consists of many lists.
+// The lists are counted incrementally, because together they may not fit in memory.
 import { limits } from '#core/base/limits.ts';
 import { itemCount } from '#core/celery/list-parts.ts';
 import { NotAList } from '../state/items.ts';
 import { TextsLeft, type Found } from '../state/left-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 
-/** The lengths of lists that were counted so far, by the slot of their map. Kept as long as the run's `items`. */
+/**
+ * The lengths of the lists that were counted so far, by the slot of their map. Retained as long as the run's `items`.
+ */
 const counted = new WeakMap<RunState['items'], Map<number, number[]>>();
 
-/** Whether lists of a map were counted before. Then all of them were found, and together they are not too long. */
+/** Whether counting has begun for this map. If so, all its lists were found, and together they are not too long. */
 export function areCounted(known: RunState['items'], slot: number): boolean {
   return counted.get(known)?.has(slot) === true;
 }
 
 /**
- * The number of items in each of these lists. Lists in the store are fetched in portions, and a list that was counted
- * is not read again, because all of them together may not fit into memory. Throws `TextsLeft`, `NotAList`.
+ * Returns the number of items in each of these lists. Lists in the store are fetched in portions, and a list that was
+ * counted is not read again. Throws `TextsLeft`, `NotAList`.
  */
 export function countItems(
   known: RunState['items'],

@@ -1,3 +1,5 @@
+// Describes a list that the engine collects from the results of several elements, such as the value of a group or map,
+// or the input of a chord's body. It says which elements contribute, without reading their results.
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
 import { membersAt, nthIn } from '../state/begun-map.ts';
 import { groupingOf, type Grouping } from '../state/item-groups.ts';
@@ -7,20 +9,20 @@ import { slotStateAt } from '../state/slots.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { isBroken } from './whole.ts';
 
-/** A list that the engine makes from the values of several elements. */
+/** The elements whose values form a list, in order. */
 export interface MadeList {
   readonly path: string;
   readonly count: number;
   readonly at: (index: number) => StepMember;
   /** Its values are lists themselves, and are joined into one list. */
   readonly isFlattened: boolean;
-  /** The order in which their items are joined. Absent: list after list. */
+  /** The order in which their items are joined. If absent, list after list. */
   readonly grouping?: Grouping | undefined;
 }
 
 type Ended = Pick<RunState, 'slots' | 'maps'>;
 
-/** The list that is the value of a finished element. Undefined if the value is not made from others. */
+/** Returns the list that is the value of a finished element, or undefined if its value is not collected from others. */
 export function madeListOf(plan: Plan, state: Ended, { step: index, member }: StepMember): MadeList | undefined {
   const step = stepAt(plan, index);
   const own = slotStateAt(state.slots, slotOf(plan, state.maps, index, member));
@@ -62,7 +64,7 @@ export function madeInputOf(plan: Plan, state: Ended, { step, member }: StepMemb
   return chord.kind === 'Chord' ? sideBySide(chord.path, chord.header, member) : undefined;
 }
 
-/** Like `madeListOf`, for the list that a map goes over. */
+/** Like `collectedListOf`, for the list that a map iterates over. */
 export function madeItemsOf(plan: Plan, state: Ended, map: StepMember): MadeList | undefined {
   const step = stepAt(plan, map.step);
   if (step.kind !== 'Map' || step.over.from !== 'Input') return undefined;
@@ -71,7 +73,10 @@ export function madeItemsOf(plan: Plan, state: Ended, map: StepMember): MadeList
   return named.field === undefined ? madeListOf(plan, state, { step: named.step, member: map.member }) : undefined;
 }
 
-/** Like `madeListOf`, for the item of a map's member. An inner map would otherwise make that list for each of its items. */
+/**
+ * Like `collectedListOf`, for the item of a map's member. An inner map would otherwise build that list for each of its
+ * items.
+ */
 function madeItemOf(plan: Plan, state: Ended, map: StepMember): MadeList | undefined {
   const items = madeItemsOf(plan, state, map);
   if (items === undefined || items.isFlattened) return undefined;

@@ -7,7 +7,10 @@ import { textsOfItems } from '../state/items.ts';
 import { slotOf } from '../state/layout.ts';
 import { itemsOfMap } from './value.ts';
 
-/** The items of a chunk or batch. Throws as `itemsOfMap` does. */
+/**
+ * Returns the JSON texts of the items that one member of a map with `chunk` or `batch` processes. Throws as
+ * `itemsOfMap` does.
+ */
 export function itemTextsOf({ plan, state }: RunView, map: MapStep, member: number): readonly JsonText[] {
   const items = itemsOfMap(plan, state, map, member);
   const expanded = state.maps.get(slotOf(plan, state.maps, map.index, member));

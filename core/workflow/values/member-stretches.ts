@@ -1,15 +1,17 @@
+// Reassembles the results of a map with `chunk` or `batch` in the original order of its items. Cache grouping may have
+// given one member items from all over the list, so its result list is cut into parts.
 import type { JsonText } from '#core/base/json-text.ts';
 import { joinedItems, listItems, type Stretch } from '#core/celery/list-parts.ts';
 import type { Found } from '../state/left-texts.ts';
 import type { MadeList } from './made-list.ts';
 
-/** What a list takes next: the value of its `nth` member, or `only` some items of that. */
+/** The next part of a list: the value of its `nth` member, or `only` some items of that. */
 export interface ListPart {
   readonly nth: number;
   readonly only?: Stretch;
 }
 
-/** The parts of a list in its order. A member of a map with groups may have items from all over the list. */
+/** Yields the parts of a list in order. */
 export function* partsOf({ count, grouping }: MadeList): Generator<ListPart> {
   if (grouping === undefined) for (let nth = 0; nth < count; nth += 1) yield { nth };
   else
@@ -17,11 +19,11 @@ export function* partsOf({ count, grouping }: MadeList): Generator<ListPart> {
       yield only.count === grouping.sizeOf(nth) ? { nth } : { nth, only };
 }
 
-/** Cuts parts out of the lists of members. Each list is split once, and forgotten after its last part. */
+/** Cuts parts out of the lists of members. Each list is split once, and released after its last part. */
 export class PartCutter {
   readonly #items = new Map<number, readonly JsonText[]>();
 
-  /** The items without brackets. A list that is still in the store counts with its first part. */
+  /** Returns the items without brackets. A list that has not been fetched is reported only with its first part. */
   cut(list: Found, { nth, only }: ListPart): Found {
     if (typeof list !== 'string') return (only?.from ?? 0) === 0 ? list : ('' as JsonText);
     if (only === undefined) return withoutBrackets(list);

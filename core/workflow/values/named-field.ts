@@ -1,3 +1,5 @@
+// Resolves `{$result: name.key}`: extracts a field from the result of an earlier step by slicing its JSON text, so that
+// numbers stay exactly as written.
 import { topLevelSpan, type Span } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { membersOf } from '#core/canvas/members.ts';
@@ -13,7 +15,7 @@ import { kindOfText } from './kind-of-text.ts';
 import { madeListOf } from './made-list.ts';
 import { isBroken } from './whole.ts';
 
-/** A `$result` with a field, in the step `by`. */
+/** A `$result` reference with a field, which the step `by` contains. */
 interface Asked {
   readonly plan: Plan;
   readonly state: RunState;
@@ -22,8 +24,8 @@ interface Asked {
 }
 
 /**
- * The field of a step's value, with its numbers as written. The null of a step without a result of its own has null in
- * every field. Of a large value it is a reference, which the worker follows. Throws `NoSuchField`.
+ * Returns the field. If the step has no result of its own, its value is null and so is every field. For a large value
+ * it returns a reference, which the worker resolves. Throws `NoSuchField`.
  */
 export function foundField(asked: Asked, findValue: () => Found): Found {
   const { plan, state, named, by } = asked;
@@ -43,10 +45,10 @@ function lacksOwnResult(plan: Plan, state: RunState, at: StepMember): boolean {
   return last !== undefined && lacksOwnResult(plan, state, { step: last, member: at.member });
 }
 
-/** Like the places of items, these hold until a run is read anew. */
+/** Memoizes where a field is in a result. Like the positions of items, these are valid until the run is reloaded. */
 const spans = new WeakMap<RunState['items'], Map<NamedValue, { readonly slot: number; readonly span: Span }>>();
 
-/** Each member of a wide map may ask for the same field of a long text, which is searched only once. */
+/** Each member of a wide map may need the same field of a long text, which is searched only once. */
 function knownSpan(asked: Asked, value: JsonText): Span {
   const { plan, state, named, by } = asked;
   const slot = slotOf(plan, state.maps, named.step, by.member);
@@ -69,7 +71,10 @@ function spanOf(asked: Asked, value: JsonText): Span {
   return [start, end];
 }
 
-/** `kind`: what the first `depth` keys led to. The keys that it does have are the user's data, and are not named. */
+/**
+ * `kind` is the type of what the first `depth` keys led to. The keys that it does have are the user's data, and are not
+ * named.
+ */
 function noSuchField({ plan, named: { step, field = [] }, by }: Asked, depth: number, kind: string): NoSuchField {
   const { name = '' } = stepAt(plan, step);
   const holder = depth === 0 ? `the result of ${name}` : [name, ...field.slice(0, depth)].join('.');

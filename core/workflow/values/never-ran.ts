@@ -1,3 +1,5 @@
+// Decides which result to store for a task of a sent canvas that never ran, for example because an earlier step failed.
+// The Celery client may be waiting on that task's id, and expects what Celery itself would have stored.
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import { isHandler } from '#core/canvas/members.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
@@ -10,14 +12,14 @@ import { slotOf } from '../state/layout.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
 import { failedWithin, failureAt } from '../evaluate/failed-member.ts';
 
-/** What is stored under the id of a task that never ran. `of`: the element whose value it is. */
+/** The result to store. With SUCCESS, `of` is the element whose value it is. */
 export type NeverRan =
   | { readonly status: 'FAILURE' | 'REVOKED'; readonly failure: Failure }
   | { readonly status: 'SUCCESS'; readonly of: StepMember };
 
 type BadEnd = Extract<NeverRan, { failure: Failure }>;
 
-/** The end of a task that was called off, as Celery's workers store it. */
+/** The result of a cancelled task, as Celery's workers store it. */
 export const calledOff = revokedAs('revoked');
 
 /** A run counts a task that expired as failed. A Celery client expects REVOKED under its id. */
@@ -32,16 +34,16 @@ function revokedAs(reason: string): BadEnd {
 }
 
 /**
- * Says how tasks end that never ran, as celery/backends/base.py does (5.7.0): later steps of a chain get the failure, and
- * the body of a chord gets a ChordError. Where Celery stores nothing, the task is REVOKED. Make a new one for each view.
+ * Follows celery/backends/base.py (5.7.0): later steps of a chain get the failure, and the body of a chord gets a
+ * ChordError. Where Celery stores nothing, the task is REVOKED. Create a new instance for each view.
  */
 export class NeverRanEnds {
   readonly #view: RunView;
   readonly #idOf: (at: StepMember) => string;
-  /** By the slot of a composite. A wide body would otherwise search a wide header for each of its tasks. */
+  /** Memoized by the slot of a composite. A wide body would otherwise search a wide header for each of its tasks. */
   readonly #failures = new Map<number, NeverRan>();
 
-  /** `idOf`: the id by which the client knows a task. */
+  /** `idOf` returns the id by which the client knows a task. */
   constructor(view: RunView, idOf: (at: StepMember) => string) {
     this.#view = view;
     this.#idOf = idOf;
@@ -66,7 +68,7 @@ export class NeverRanEnds {
     return own === 'PassedOver' ? { status: 'SUCCESS', of: at } : this.#failureOf(at);
   }
 
-  /** The failure of the member for which this one waited in vain, directly or through others that were skipped. */
+  /** The failure of the member that this one depends on, directly or through others that were skipped. */
   #endOfParent(step: PlanStep, member: number): NeverRan | undefined {
     const stateOf = (each: PlanStep) => this.#view.evaluation.states[this.#slotOf(each, member) ?? -1];
     let found: PlanStep | undefined = step;
@@ -78,7 +80,7 @@ export class NeverRanEnds {
     return this.#failureOf(failedWithin(this.#view, { step: found.index, member }));
   }
 
-  /** What the members before this one hand on, if one of them has failed. */
+  /** The failure that propagates from the members before this one, if one of them has failed. */
   #endBefore(inner: PlanStep, member: number): NeverRan | undefined {
     const outer = stepAt(this.#view.plan, inner.parent);
     const slot = this.#slotOf(outer, member);
@@ -90,7 +92,7 @@ export class NeverRanEnds {
     return found;
   }
 
-  /** What a failed element hands on to the steps after it, or a chord to its body. */
+  /** What a failed element propagates to the steps after it, or a chord to its body. */
   #handedOn(step: PlanStep, member: number, to: PlanStep): NeverRan {
     const { plan } = this.#view;
     const failed = failedWithin(this.#view, { step: step.index, member });
@@ -114,7 +116,7 @@ export class NeverRanEnds {
     return state === 'Failed' || state === 'Cancelled' || state === 'Continued';
   }
 
-  /** Undefined within a map that has not begun. */
+  /** Undefined within a map that has not been expanded. */
   #slotOf({ index, map }: PlanStep, member: number): number | undefined {
     const { plan, state } = this.#view;
     const hasBegun = map === -1 || begunMapAt(plan, state.maps, { step: map, member }) !== undefined;

@@ -1,15 +1,17 @@
+// Builds a list of results by reference, for when it is too large for a message. The list names ranges of the hash
+// fields in which the run retains the results, and the worker reads them from Redis itself.
 import { rangeText, type Stretch } from '#core/celery/list-parts.ts';
 import type { ExpandedMaps } from '../state/expanded-map.ts';
 import { keptPlace } from '../state/kept-field.ts';
 import type { Found } from '../state/left-texts.ts';
 import type { BoundedList } from './bounded-list.ts';
 
-/** A worker reads a range in one call, which must not hold up Redis or fill the worker's memory. */
+/** A worker reads a range in one call, which must not block Redis or fill the worker's memory. */
 const most = { fields: 1_000, length: 4 * 1024 * 1024 };
 
 type Fields = [step: number, member: number, count: number, stepStride: number, memberStride: number];
 
-/** Makes a list by reference: it names the results that the run keeps by their places, and reads none of them. */
+/** Merges evenly spaced fields into ranges, and reads none of the results. */
 export class RangedList {
   readonly #list: BoundedList;
   readonly #maps: ExpandedMaps;
@@ -23,7 +25,7 @@ export class RangedList {
     this.#isFlat = isFlattened;
   }
 
-  /** Adds the text of this length that the run keeps for a slot, or `only` some of its items. */
+  /** Adds the result of this length that the run retains for a slot, or `only` some of its items. */
   addKept(slot: number, length: number, only?: Stretch): void {
     const { step, member } = keptPlace(this.#maps, slot);
     this.#length += length;

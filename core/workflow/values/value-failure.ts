@@ -1,9 +1,11 @@
+// Classifies the errors that are thrown while a step's input is built from earlier results, such as a lost or oversized
+// result.
 import { engineFailure, type Failure } from '../state/failure.ts';
 import { NotAList } from '../state/items.ts';
 import { TextsLeft } from '../state/left-texts.ts';
 import { NoSuchField, ResultLost, ResultTooLarge } from '../state/value-errors.ts';
 
-/** The failure of a step whose value cannot be made. Undefined for errors of any other kind. */
+/** Converts such an error to the failure of the step. Returns undefined for errors of any other kind. */
 export function failureOfValue(error: unknown): Failure | undefined {
   const isKnown =
     error instanceof ResultLost ||
@@ -13,7 +15,7 @@ export function failureOfValue(error: unknown): Failure | undefined {
   return isKnown ? engineFailure(error.name, error.message) : undefined;
 }
 
-/** Whether an error means that a value cannot be shown now: it cannot be made, or it is still in the store. */
+/** Whether an error means that a value cannot be shown now: it cannot be built, or it has not been fetched. */
 export function isUnavailable(error: unknown): boolean {
   return error instanceof TextsLeft || failureOfValue(error) !== undefined;
 }

@@ -1,3 +1,5 @@
+// The data flow of a run: computes the value of a finished element, the input of a step, and the items of a map, from
+// the task results that the run retains. Values are handled as JSON text, so that numbers stay exactly as written.
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { namedListOf, stepAt, type MapStep, type NamedValue, type Plan, type PlanStep } from '#core/canvas/plan.ts';
@@ -30,15 +32,18 @@ import { foundField } from './named-field.ts';
 import { hasValue, isBroken } from './whole.ts';
 
 /**
- * The value of a finished element, as text: a task's result as it was stored, a chain's last value, the value of a
- * chord's body, a group's or map's list in the order and nesting of the spec. An element that was passed over has its
- * input as value, and a `Continued` one has null. Throws `ResultLost`, `ResultTooLarge`, `TextsLeft`.
+ * Returns the value of a finished element: a task's result as it was stored, a chain's last value, the value of a
+ * chord's body, or a group's or map's list in the order and nesting of the spec. An element that was passed over has
+ * its input as value, and a `Continued` one has null. Throws `ResultLost`, `ResultTooLarge`, `TextsLeft`.
  */
 export function valueOf(plan: Plan, state: RunState, at: StepMember): JsonText {
   return textOf(foundValue(plan, state, at));
 }
 
-/** The input of an element. Undefined if it has none: then nothing is prepended. Throws as `valueOf` does. */
+/**
+ * Returns the input of an element, or undefined if it has none, in which case nothing is prepended to its arguments.
+ * Throws as `valueOf` does.
+ */
 export function inputOf(plan: Plan, state: RunState, at: StepMember): JsonText | undefined {
   const found = foundInput(plan, state, at);
   if (found === undefined) return undefined;
@@ -47,9 +52,7 @@ export function inputOf(plan: Plan, state: RunState, at: StepMember): JsonText |
   return isOfMember ? withoutAdded(textOf(found)) : textOf(found);
 }
 
-/**
- * What a `$result` stands for. `by`: the step that has it. Throws as `valueOf` does, and `NoSuchField`.
- */
+/** Resolves a `$result` reference that the step `by` contains. Throws as `valueOf` does, and `NoSuchField`. */
 export function namedValueOf(plan: Plan, state: RunState, named: NamedValue, by: StepMember): JsonText {
   return textOf(foundNamed(plan, state, named, by));
 }
@@ -152,7 +155,10 @@ export function itemsOfMember(plan: Plan, state: RunState, map: MapStep, member:
   return isLast ? itemsInMember(map, itemsOfMap(plan, state, map, member), nth) : (map.chunk ?? 1);
 }
 
-/** The items of a map for a member of it, or of the map around it. They are located only once. Throws `NotAList`, `ResultLost`, `ResultTooLarge`, `TextsLeft`. */
+/**
+ * Returns the items of a map, given a member of it or of the enclosing map. They are located only once. Throws
+ * `NotAList`, `ResultLost`, `ResultTooLarge`, `TextsLeft`.
+ */
 export function itemsOfMap(plan: Plan, state: RunState, map: MapStep, member: number): Items {
   const slot = slotOf(plan, state.maps, map.index, member);
   const places = state.items.get(slot) ?? placesOf(plan, state, map, { slot, member });
@@ -183,7 +189,8 @@ function placesOf(
   if (named !== undefined && !hasValue(plan, state, { step: named.step, member })) return itemsOfText(map, nullText);
   const made = madeItemsOf(plan, state, at);
   if (made === undefined) return itemsOfText(map, textOfItems(plan, state, map, member));
-  // This list is never made as a whole, so it may exceed a message. But each of its values must be there.
+  // This list is never built as a whole, so it may exceed the size of a message. But each of its values must be
+  // available.
   const wide = { ...state, listCharacters: limits.itemsBytes };
   const list = new BoundedList(state.hasValueStore === true ? { listCharacters: Infinity } : wide, made.path);
   const isKnown = made.isFlattened && areCounted(state.items, slot);

@@ -1,3 +1,5 @@
+// Determines from the state slots whether an ended element completed, and so has a value of its own. A chain, group,
+// chord or map with `onFailure: Continue` in which something failed has the value null instead.
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type MapStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { begunMapAt, memberAt } from '../state/begun-map.ts';
@@ -8,18 +10,21 @@ import { slotStateAt } from '../state/slots.ts';
 
 type Ended = Pick<RunState, 'slots' | 'maps'>;
 
-/** Whether something failed in a composite that has `onFailure: Continue`. */
+/** Whether something failed within a composite that has `onFailure: Continue`. */
 export function isBroken(plan: Plan, state: Ended, step: PlanStep, member: number): boolean {
   return step.onFailure === 'Continue' && step.kind !== 'Task' && !isWhole(plan, state, step, member);
 }
 
-/** Whether an element that has ended has a value, which may be the null of a failure that was allowed. */
+/** Whether an element that has ended has a value, which may be the null of a tolerated failure. */
 export function hasValue(plan: Plan, state: Ended, { step: index, member }: StepMember): boolean {
   const step = stepAt(plan, index);
   return step.kind === 'Task' ? isWhole(plan, state, step, member) : isWholeAt(plan, state, index, member);
 }
 
-/** Whether a composite of `onFailure: Continue` ended well, so that it has a value of its own. */
+/**
+ * Whether everything within an element ended without a failure that is not tolerated, so that it has a value of its
+ * own.
+ */
 function isWhole(plan: Plan, state: Ended, step: PlanStep, member: number): boolean {
   switch (step.kind) {
     case 'Task': {
@@ -29,7 +34,7 @@ function isWhole(plan: Plan, state: Ended, step: PlanStep, member: number): bool
     case 'Map':
       return isWholeMap(plan, state, step, member);
     default:
-      // For a chord, this includes the header: a skipped body with `onFailure: Continue` looks whole.
+      // For a chord, this includes the header: a skipped body with `onFailure: Continue` would look complete.
       return membersOf(step).every((each) => isWholeAt(plan, state, each, member));
   }
 }

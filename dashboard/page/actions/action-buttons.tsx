@@ -1,3 +1,5 @@
+// Renders actions such as Cancel or Pause as buttons, with a dialog for confirmation, progress and errors. Also exports
+// the modal dialog that forms use.
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { asProblem, type Problem } from '../connection/problem.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
@@ -6,11 +8,13 @@ import type { Action } from './action.ts';
 
 interface ActionButtonsProps {
   readonly actions: readonly Action[];
-  /** Is called after an action has succeeded. */
+  /** Called after an action has succeeded. */
   readonly done?: () => void;
 }
 
-/** Buttons for what can be done to an object. A dialog asks before what is final, and explains a refusal. */
+/**
+ * One button for each action. A dialog confirms the actions that have a `question`, and shows the error if one fails.
+ */
 export function ActionButtons({ actions, done }: ActionButtonsProps) {
   const [asked, setAsked] = useState<Action>();
   const [problem, setProblem] = useState<Problem>();
@@ -113,7 +117,7 @@ function Outcome({ problem, progress }: Pick<QuestionProps, 'problem' | 'progres
   );
 }
 
-/** Nobody reads a command that is longer. */
+/** A longer command is collapsed, because nobody would read it. */
 const SHOWN_CHARACTERS = 400;
 
 function InTerminal({ command }: { readonly command: string }) {
@@ -132,7 +136,7 @@ interface DialogProps {
   readonly children: ReactNode;
 }
 
-/** The browser keeps the focus within it, and Escape closes it. */
+/** A modal dialog. The browser traps the focus inside it, and Escape closes it. */
 export function Dialog({ title, close, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {

@@ -1,13 +1,13 @@
-/** One thing that a person can do to an object. */
+/** An operation that a dashboard user can perform on an object, such as Cancel or Pause. `ActionButtons` renders it. */
 export interface Action {
   readonly label: string;
-  /** A question to ask before, for what cannot be taken back. */
+  /** The confirmation prompt, for an action that cannot be undone. */
   readonly question?: string;
-  /** What the dialog says below the question. */
+  /** The explanation that the dialog shows below the prompt. */
   readonly note?: string;
   readonly isDangerous?: boolean;
-  /** The same in a terminal, if there is one. */
+  /** The equivalent shell command, if there is one. */
   readonly command: string | undefined;
-  /** A long action calls `report` with how far it is. */
+  /** Performs the action. A long-running action calls `report` with its progress. */
   readonly run: (report?: (progress: string) => void) => Promise<void>;
 }

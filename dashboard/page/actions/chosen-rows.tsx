@@ -1,3 +1,5 @@
+// Row selection for the lists of Workflows, queues and pools: the state of the checkboxes, and the toolbar of bulk
+// actions for the selected rows.
 import { useContext, useState, type ReactNode } from 'react';
 import { mayChangeIn, SessionContext, type Changeable } from '../connection/session.ts';
 import type { Choice } from '../parts/virtual-table.tsx';
@@ -18,8 +20,8 @@ interface RowKind<Each> {
 }
 
 /**
- * Lets the reader choose rows of a list, and gives the buttons that act on them. Only rows that the list shows count, so a
- * filter never hides a row that an action would change. Who may change none of them gets no boxes.
+ * Returns the selection state and the bulk action buttons. Only visible rows count as selected, so an action never
+ * changes a row that a filter hides. A user who may change none of the rows gets no checkboxes.
  */
 export function useChosenRows<Each extends Row>(
   rows: readonly Each[],
@@ -38,7 +40,8 @@ export function useChosenRows<Each extends Row>(
     },
   };
   const actions = chosen.flatMap((row) => actionsOf(row).map((action) => ({ ...action, name: row.name })));
-  // The buttons stay while no row is chosen: their dialog has to outlive rows that an action takes out of the list.
+  // The buttons stay mounted when no row is selected, because their dialog must outlive the rows that an action removes
+  // from the list.
   const buttons = (
     <div className="chosen" role="toolbar" aria-label="Chosen rows">
       {chosen.length === 0 ? null : <span>{chosen.length.toLocaleString('en')} chosen</span>}

@@ -1,15 +1,20 @@
+// Combines the actions of several rows into bulk actions, which report their progress and can be retried for the rows
+// that failed.
 import { askEach } from '../connection/every-namespace.ts';
 import { asProblem, Problem } from '../connection/problem.ts';
 import type { Action } from './action.ts';
 
-/** An action on one row, with the name by which a refusal calls the row. */
+/** An action on one row. `name` identifies the row in prompts and error messages. */
 export interface RowAction extends Action {
   readonly name: string;
 }
 
 const NAMED = 5;
 
-/** The actions of some rows as one action for each label. Each asks first, and names the rows that it concerns. */
+/**
+ * Merges the actions that have the same label into one bulk action. Each bulk action asks for confirmation, and names
+ * the rows that it affects.
+ */
 export function forMany(actions: readonly RowAction[], noun: string): readonly Action[] {
   return [...Map.groupBy(actions, ({ label }) => label)].map(([label, same]) => ({
     label: `${label} (${same.length.toLocaleString('en')})`,
@@ -21,7 +26,10 @@ export function forMany(actions: readonly RowAction[], noun: string): readonly A
   }));
 }
 
-/** One that is refused does not keep the others from it. A second call repeats only those that were refused. */
+/**
+ * Returns a function that runs all the actions, and continues past those that fail. Calling it again retries only the
+ * failed ones.
+ */
 export function runningAll(actions: readonly Pick<RowAction, 'name' | 'run'>[]): Action['run'] {
   let left = actions;
   return async (report) => {
@@ -39,7 +47,7 @@ export function runningAll(actions: readonly Pick<RowAction, 'name' | 'run'>[]):
     });
     left = refusals.map(({ action }) => action);
     if (left.length === 0) return;
-    // The refusal tells the count.
+    // Clear the progress text, because the error message includes the count.
     report?.('');
     const lines = fewOf(refusals.map(({ action, why }) => `${action.name}: ${why}`));
     throw new Problem(

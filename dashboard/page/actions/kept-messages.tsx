@@ -1,3 +1,5 @@
+// The "Send again" button on the pages of a failed task and of a failure group. It looks up the dead letters of the
+// failed tasks, and says so if none were retained.
 import { useState } from 'react';
 import { fitsPattern } from '#core/attempts/error-pattern.ts';
 import { useMayChange } from '../connection/session.ts';
@@ -10,11 +12,11 @@ interface KeptMessagesProps {
   readonly namespace: string;
   readonly task?: string | undefined;
   readonly taskId?: string | undefined;
-  /** The error of a group of failures. Messages that failed otherwise are left alone. */
+  /** The error of a failure group. Dead letters with a different error are ignored. */
   readonly error?: string;
 }
 
-/** Offers to send the kept message of a failed task again, or all those of a task name. */
+/** Offers to resend the dead letter of one failed task, or all dead letters with a task name. */
 export function KeptMessages({ namespace, task, taskId, error }: KeptMessagesProps) {
   const mayChange = useMayChange('letters', namespace);
   const key = JSON.stringify([namespace, task, taskId, error]);

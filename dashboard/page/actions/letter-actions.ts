@@ -1,3 +1,4 @@
+// Lists dead letters through the data API, and defines the actions that resend or drop them, singly or in bulk.
 import type { DeadLetterFields } from '#core/resources/queue-contents/dead-letter.ts';
 import { dataPath, patch, readPage, request } from '../connection/request.ts';
 import { lettersCommand } from '../text/letters-command.ts';
@@ -6,7 +7,7 @@ import { runningAll } from './for-many.ts';
 
 export type Letter = DeadLetterFields & { readonly metadata: { readonly name: string; readonly namespace: string } };
 
-/** What can be done with a dead letter. */
+/** The actions that resend and drop one dead letter. */
 export function letterActions({ namespace, name }: Letter['metadata']): readonly [send: Action, drop: Action] {
   const path = dataPath('deadletters', namespace, name);
   return [
@@ -27,7 +28,10 @@ export function letterActions({ namespace, name }: Letter['metadata']): readonly
   ];
 }
 
-/** The same for all of these letters. `known` are all of their namespace or of their task, if those were read. */
+/**
+ * The actions that resend and drop all of `letters`. `known` is the complete list for their namespace or task name, if
+ * it was loaded, which can shorten the equivalent shell command.
+ */
 export function allLettersActions(
   letters: readonly Letter[],
   known: readonly Letter[] | undefined,
@@ -54,14 +58,14 @@ export function allLettersActions(
 
 const PAGE = 1_000;
 
-/** All dead letters of a namespace that have these fields, the oldest first. */
+/** Reads all dead letters of a namespace that match `fields`, oldest first. */
 export async function readLetters(
   namespace: string,
   fields: Readonly<Record<string, string | undefined>>,
   signal: AbortSignal,
 ): Promise<readonly Letter[]> {
   const wanted = Object.entries(fields).filter(([, value]) => value !== undefined);
-  // A selector cannot hold every name, so the page compares the others.
+  // A field selector cannot express every value, so the others are filtered in the browser.
   const selector = wanted.filter(([, value = '']) => /^[\w.:-]+$/.test(value)).map((pair) => pair.join('='));
   const query = new URLSearchParams({ limit: String(PAGE), fieldSelector: selector.join(',') });
   const letters = new Map<string, Letter>();

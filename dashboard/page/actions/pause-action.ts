@@ -8,9 +8,9 @@ interface Pausable {
   readonly isPaused: boolean;
 }
 
-/** Stops workers from taking tasks from a queue, or for a pool, and lets them go on. */
+/** The dashboard action that pauses or resumes a TaskQueue or WorkerPool. While it is paused, workers take no tasks. */
 export function pauseAction(resource: 'taskqueues' | 'workerpools', { namespace, name, isPaused }: Pausable): Action {
-  // Null removes the key, so that a manifest without it stays equal.
+  // Null removes the field, so that the object again matches a manifest that omits it.
   const spec = { paused: isPaused ? null : true };
   return {
     label: isPaused ? 'Resume' : 'Pause',

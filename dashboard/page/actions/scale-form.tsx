@@ -1,3 +1,4 @@
+// The dialog that scales a WorkerPool from the pool's page.
 import { useState, type SyntheticEvent } from 'react';
 import { patchCommand } from '#core/why/commands.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool.ts';
@@ -13,7 +14,7 @@ interface ScaleFormProps {
   readonly close: () => void;
 }
 
-/** Asks for the number of pods: its bounds if the pool scales by itself, else the number. */
+/** Asks for the minimum and maximum replicas of an autoscaled pool, or the replica count of a fixed-size pool. */
 export function ScaleForm({ namespace, name, spec, close }: ScaleFormProps) {
   const { autoscaling, replicas = 1 } = spec;
   const [least, setLeast] = useState(String(autoscaling?.minReplicas ?? 0));
@@ -50,7 +51,10 @@ export function ScaleForm({ namespace, name, spec, close }: ScaleFormProps) {
   );
 }
 
-/** What to send. Whoever may scale a pool of a fixed size need not have the right to change the rest of it. */
+/**
+ * Builds the patch and the equivalent command. A fixed-size pool uses the `scale` subresource, because a user may be
+ * allowed to scale it without being allowed to edit it.
+ */
 function scalingOf({ namespace, name, spec }: Omit<ScaleFormProps, 'close'>, least: number, most: number) {
   const pool = arpeggioPath('workerpools', namespace, name);
   if (spec.autoscaling === undefined) {

@@ -1,3 +1,4 @@
+// The actions that the Schedules page offers for a CronWorkflow: suspend or resume it, and start a run now.
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { extraRunOf } from '#core/schedules/extra-run.ts';
@@ -7,9 +8,9 @@ import { Problem } from '../connection/problem.ts';
 import { arpeggioPath, createWorkflow, patch, readExactly } from '../connection/request.ts';
 import type { Action } from './action.ts';
 
-/** Makes a schedule skip its times, or go on with the next one. */
+/** Suspends a schedule, which then skips its scheduled times, or resumes it from the next one. */
 export function suspendAction({ metadata, spec }: CronWorkflow): Action {
-  // Null removes the key, so that a manifest without it stays equal.
+  // Null removes the field, so that the object again matches a manifest that omits it.
   const change = { suspend: spec.suspend === true ? null : true };
   return {
     label: spec.suspend === true ? 'Resume' : 'Suspend',
@@ -18,7 +19,7 @@ export function suspendAction({ metadata, spec }: CronWorkflow): Action {
   };
 }
 
-/** Starts one run beside the schedule's times, and opens its page. */
+/** Starts one extra run outside the schedule, and navigates to its page. */
 export function startAction(schedule: CronWorkflow): Action {
   const { namespace, name } = schedule.metadata;
   const unended = schedule.status?.active?.length ?? 0;
@@ -30,7 +31,7 @@ export function startAction(schedule: CronWorkflow): Action {
     label: 'Start now',
     question: `Start ${name} now?`,
     note: `One more Workflow runs, for the present time. The scheduled runs stay as they are.${beside}`,
-    // A list has many schedules, and only the dialog reads this.
+    // Computed lazily, because a list has many schedules and only the dialog reads the command.
     get command() {
       const run = extraRunOf(schedule, Date.now());
       return run.ok ? `printf %s ${shellWord(stringifyJson(run.value))} | kubectl create -f -` : undefined;

@@ -1,3 +1,5 @@
+// Decides which actions a Workflow or CanvasRun offers in its current state: suspend, resume, cancel, retry, resubmit
+// and promote. Resubmit creates a copy, and the others patch the spec.
 import { apiVersion } from '#core/resources/api-group.ts';
 import { copyOfRun } from '#core/resources/copy-of-run.ts';
 import { patchCommand, pluginCommand, pluralOfRun } from '#core/why/commands.ts';
@@ -18,12 +20,12 @@ interface Steered {
   readonly retryFailed?: number;
   readonly retryItems?: boolean;
   readonly deadline?: null;
-  /** Only of a run without a Workflow. */
+  /** Only for a CanvasRun: creates its Workflow. */
   readonly promote?: boolean;
 }
 
 const repeatable: ReadonlySet<string> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
-/** In these states neither a cancel nor a suspension changes anything. */
+/** The states in which cancelling or suspending has no effect. */
 const settled: ReadonlySet<string> = new Set([
   'Succeeded',
   'Invalid',
@@ -34,7 +36,7 @@ const settled: ReadonlySet<string> = new Set([
   'Finalizing',
 ]);
 
-/** What can be done to a run in its state. Without a Workflow it cannot be suspended. */
+/** The actions that apply to a run in its current state. A CanvasRun cannot be suspended. */
 export function workflowActions(workflow: Workflow): readonly Action[] {
   const actions = [
     ...steeringOf(workflow),
@@ -48,8 +50,8 @@ export function workflowActions(workflow: Workflow): readonly Action[] {
 }
 
 /**
- * The same for a row of a list, which has no spec. The run is read when its turn comes, and is left alone if the action no
- * longer applies to it.
+ * The actions for a row of a list, which has no spec. Each reads the run just before it acts, and fails without a
+ * change if it no longer applies.
  */
 export function rowActions({ uid, namespace, name, state }: WorkflowRow): readonly Action[] {
   const [live, ended] = [
@@ -74,7 +76,7 @@ export function rowActions({ uid, namespace, name, state }: WorkflowRow): readon
   }));
 }
 
-/** By the commands of the plugin. */
+/** The button labels, keyed by the subcommand of `kubectl arpeggio`. */
 const labels = {
   suspend: 'Suspend',
   resume: 'Resume',

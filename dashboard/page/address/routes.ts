@@ -1,6 +1,9 @@
+// Client-side routing for the dashboard: the URL pattern of each page, parsing of the URL fragment into a route, and
+// building of links.
+
 /**
- * The addresses of the page. They stand behind the `#`, so the server need not know them, and names of workflows do not
- * appear in its log.
+ * The URL pattern of each page. Routes are in the fragment (after `#`), so the server need not know them, and Workflow
+ * names do not appear in its log.
  */
 const patterns = {
   overview: '',
@@ -41,7 +44,7 @@ export type Parameters<Name extends PageName = PageName> = Readonly<
 >;
 export type Query = Readonly<Record<string, string>>;
 
-/** A page with what its address says. */
+/** A page, with the path parameters and query of its URL. */
 export type Place = {
   readonly [Name in PageName]: {
     readonly page: Name;
@@ -54,7 +57,7 @@ export type PlaceOf<Name extends PageName> = Extract<Place, { readonly page: Nam
 
 const home: Place = { page: 'overview', parameters: {}, query: {} };
 
-/** Reads the part of an address from its `#` on. An address that leads nowhere gives the overview. */
+/** Parses a URL fragment. An unknown path leads to the overview. */
 export function placeOf(hash: string): Place {
   const [path = '', search = ''] = hash.replace(/^#\/?/, '').split('?', 2);
   const query = Object.fromEntries(new URLSearchParams(search));
@@ -77,7 +80,7 @@ function match(pattern: readonly string[], words: readonly string[]): Record<str
   return parameters;
 }
 
-/** `%` may stand in an address that somebody typed. */
+/** Tolerates invalid escapes, because a hand-typed URL may contain a bare `%`. */
 function decoded(word: string): string {
   try {
     return decodeURIComponent(word);
@@ -86,7 +89,7 @@ function decoded(word: string): string {
   }
 }
 
-/** The address of a page, for the `href` of a link. Empty values of the query are left out. */
+/** The URL of a page, for the `href` of a link. Empty query values are omitted. */
 export function addressOf<Name extends PageName>(page: Name, parameters: Parameters<Name>, query: Query = {}): string {
   const values: Readonly<Record<string, string>> = parameters;
   const path = patterns[page]
@@ -97,7 +100,7 @@ export function addressOf<Name extends PageName>(page: Name, parameters: Paramet
   return `#/${path}${search === '' ? '' : `?${search}`}`;
 }
 
-/** The same page with other values in its query. */
+/** The URL of the same page with some query values changed. */
 export function addressWith(place: Place, changes: Query): string {
   return addressOf(place.page, place.parameters as Parameters, { ...place.query, ...changes });
 }

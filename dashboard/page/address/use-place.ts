@@ -1,3 +1,4 @@
+// React access to the current route, which is stored in the URL fragment.
 import { useMemo, useSyncExternalStore } from 'react';
 import { addressWith, placeOf, type Place, type Query } from './routes.ts';
 
@@ -10,13 +11,13 @@ function subscribe(tell: () => void): () => void {
   };
 }
 
-/** Where the page is. Follows links and the browser's buttons. */
+/** Returns the current route. Re-renders when a link or the browser's back and forward buttons change it. */
 export function usePlace(): Place {
   const hash = useSyncExternalStore(subscribe, () => location.hash);
   return useMemo(() => placeOf(hash), [hash]);
 }
 
-/** Changes the query of the address without a new entry in the history: for filters that are typed. */
+/** Changes the URL's query without adding a history entry. Used for filters that change on every keystroke. */
 export function replaceQuery(place: Place, changes: Query): void {
   history.replaceState(null, '', addressWith(place, changes));
   window.dispatchEvent(new PopStateEvent('popstate'));

@@ -1,6 +1,7 @@
-/** What a chart draws, without the browser. */
+// The geometry of the dashboard's time-series charts: axis maximums, gaps in the data, SVG paths and time ticks. These
+// are pure functions that need no DOM.
 
-/** The value of a line during one step of time. Undefined is unknown. */
+/** The value of a series during one time step. Undefined means unknown. */
 export interface Moment {
   readonly atMs: number;
   readonly value: number | undefined;
@@ -9,41 +10,43 @@ export interface Moment {
 export interface Span {
   readonly fromMs: number;
   readonly toMs: number;
-  /** For how long each value holds. */
+  /** The length of one time step, during which a value is constant. */
   readonly stepMs: number;
 }
 
-/** The drawing has this width and height in its own units, and is stretched to its box. */
+/** The width and height of the SVG `viewBox`. The drawing is stretched to fit its container. */
 export const SIZE = 1_000;
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 
-/** The top of a scale: the smallest round number that is not below the value, and whose half is round too. */
+/** The maximum of an axis: the smallest round number that is at least the given value, and whose half is also round. */
 export function roundTop(most: number): number {
   if (most <= 0) return 2;
   const power = 10 ** Math.floor(Math.log10(most));
   return Number((([1, 2, 4, 6, 8].find((factor) => factor * power >= most) ?? 10) * power).toPrecision(1));
 }
 
-/** The same for counts, which have no halves. */
+/** The axis maximum for counts. It is at least 2, so that its half is an integer. */
 export function countTop(most: number): number {
   return Math.max(2, roundTop(most));
 }
 
-/** The same for seconds, in the unit in which people say them. */
+/** The axis maximum for seconds, rounded in seconds, minutes, hours or days. */
 export function secondsTop(most: number): number {
   if (most <= 0) return 2;
   const unit = [86_400, 3_600, 60].find((each) => most > each) ?? 1;
   return unit * roundTop(most / unit);
 }
 
-/** The same for tasks in a second. Few of them are said by the minute. */
+/** The axis maximum for tasks per second. Low rates are rounded per minute, which is how they are displayed. */
 export function rateTop(most: number): number {
   return most > 1 ? roundTop(most) : countTop(most * 60) / 60;
 }
 
-/** The stretches of time in which a line is known. A missing step or an unknown value ends a stretch. */
+/**
+ * Splits a series into contiguous segments within the time range. A missing step or an unknown value ends a segment.
+ */
 export function stretchesOf(moments: readonly Moment[], { fromMs, toMs, stepMs }: Span): readonly (readonly Moment[])[] {
   const stretches: Moment[][] = [];
   for (const moment of moments) {
@@ -55,7 +58,7 @@ export function stretchesOf(moments: readonly Moment[], { fromMs, toMs, stepMs }
   return stretches;
 }
 
-/** The times of the span in which no line is known, as [from, to]. The step that is still under way is no gap. */
+/** The intervals without any data, as [from, to]. The step that is still in progress does not count as a gap. */
 export function gapsOf(moments: readonly Moment[], span: Span): readonly (readonly [number, number])[] {
   const known = new Set(moments.flatMap(({ atMs, value }) => (value === undefined ? [] : [atMs])));
   const ordered = [...known].toSorted((one, other) => one - other).map((atMs) => ({ atMs, value: 0 }));
@@ -73,7 +76,7 @@ export function xOf(atMs: number, { fromMs, toMs }: Span): number {
   return Number(((SIZE * (Math.min(toMs, Math.max(fromMs, atMs)) - fromMs)) / (toMs - fromMs)).toFixed(1));
 }
 
-/** The outline of a stretch as a path of SVG, and the area below it. Each value is level for its step. */
+/** The SVG paths for the line of a segment and the area below it, drawn as a step chart. */
 export function pathsOf(stretch: readonly Moment[], span: Span, top: number): { line: string; area: string } {
   const yOf = (value = 0): string => (SIZE - (SIZE * value) / top).toFixed(1);
   const begin = xOf(stretch[0]?.atMs ?? 0, span);
@@ -84,12 +87,12 @@ export function pathsOf(stretch: readonly Moment[], span: Span, top: number): { 
 
 const tickSteps = [2, 5, 15, 30, 60, 120, 360, 720, 1_440, 2_880].map((minutes) => minutes * MINUTE);
 
-/** Up to four round times within the span. `offsetMs` is how far local time is ahead of UTC. */
+/** Up to four round times for the labels of the time axis. `offsetMs` is how far local time is ahead of UTC. */
 export function ticksOf({ fromMs, toMs }: Span, offsetMs: number): readonly number[] {
   const everyMs = tickSteps.find((each) => (toMs - fromMs) / each <= 4) ?? 168 * HOUR;
   const firstMs = Math.ceil((fromMs + offsetMs) / everyMs) * everyMs - offsetMs;
   const count = Math.floor((toMs - firstMs) / everyMs) + 1;
-  // A time at the very edge has no room for its text.
+  // A tick at the very edge has no space for its label.
   const marginMs = (toMs - fromMs) * 0.05;
   return Array.from({ length: count }, (_, index) => firstMs + index * everyMs).filter(
     (atMs) => atMs - fromMs >= marginMs && toMs - atMs >= marginMs,

@@ -1,3 +1,5 @@
+// An SVG time-series chart with a legend, hatched gaps where data is missing, and a cursor that follows the pointer or
+// the arrow keys.
 import { useMemo, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { Tone } from '../text/state-signs.ts';
 import { gapsOf, pathsOf, SIZE, stretchesOf, ticksOf, xOf, type Moment, type Span } from './chart-model.ts';
@@ -6,7 +8,7 @@ import type { Scale } from './scales.ts';
 export interface Line {
   readonly title: string;
   readonly tone: Tone;
-  /** The oldest first. */
+  /** The data points, oldest first. */
   readonly moments: readonly Moment[];
   /** Draws a dashed line without an area: for a limit or a second view of the same thing. */
   readonly isDashed?: boolean;
@@ -17,13 +19,13 @@ interface ChartProps {
   readonly lines: readonly Line[];
   readonly span: Span;
   readonly scale: Scale;
-  /** Moments that get a vertical line, such as releases. */
+  /** Times to mark with a vertical line, such as releases. */
   readonly marks?: readonly number[];
-  /** What an unknown value means. Default: that nobody knows it, and such times are hatched. */
+  /** The legend text for a missing value. By default it is "not known", and the gaps are hatched. */
   readonly absence?: string;
 }
 
-/** Numbers over time. The legend has the highest values, or those of the moment that the pointer or the arrow keys chose. */
+/** The legend shows the peak of each series, or the values at the cursor if there is one. */
 export function Chart({ title, lines, span, scale, marks = [], absence }: ChartProps) {
   const [chosenMs, choose] = useState<number>();
   const stretches = useMemo(() => lines.map(({ moments }) => stretchesOf(moments, span)), [lines, span]);
@@ -121,7 +123,7 @@ interface DrawingProps extends Pick<ChartProps, 'lines' | 'span'> {
   readonly top: number;
 }
 
-/** The first line lies on top. */
+/** Draws the series in reverse order, so that the first one is on top. */
 function Drawing({ lines, stretches, span, top }: DrawingProps) {
   return (
     <svg viewBox={`0 0 ${SIZE} ${SIZE}`} preserveAspectRatio="none" aria-hidden="true">

@@ -1,8 +1,9 @@
+// The vertical axes of the dashboard's charts, for counts, rates and durations.
 import { rateWords } from '../text/counts.ts';
 import { spanWords } from '../text/time-words.ts';
 import { countTop, rateTop, secondsTop } from './chart-model.ts';
 
-/** The vertical axis of a chart. */
+/** How an axis rounds its maximum and formats its values. */
 export interface Scale {
   readonly topOf: (most: number) => number;
   readonly wordsOf: (value: number) => string;

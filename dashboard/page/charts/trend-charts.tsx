@@ -1,3 +1,5 @@
+// The charts on the page of a queue (depth, rates, oldest wait) or of a pool (pods, slots). They poll the data API for
+// the per-minute values of up to 24 hours.
 import { useMemo } from 'react';
 import type { PoolPoint, QueuePoint } from '#core/resources/queue-contents/trend.ts';
 import { minuteMs } from '#core/trends/trend-text.ts';
@@ -65,7 +67,7 @@ const spans = [
 ] as const;
 const REFRESH_MS = 20_000;
 
-/** The last hours of the queue or the pool whose page this is. */
+/** The charts for the queue or pool in the route, with a selector for the time range. */
 export function TrendCharts({ place }: { readonly place: PlaceOf<'queue' | 'pool'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath(`${place.page}trends`, namespace, name);

@@ -1,6 +1,7 @@
+// A minimal store for state that the dashboard's components share, and the React hook that subscribes to it.
 import { useSyncExternalStore } from 'react';
 
-/** One value that changes, and those who want to know. */
+/** A mutable value that notifies its subscribers when it changes. */
 export class Cell<Value> {
   #value: Value;
   readonly #listeners = new Set<() => void>();

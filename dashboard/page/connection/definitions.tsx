@@ -1,3 +1,5 @@
+// Polls the CronWorkflows and WorkflowTemplates of the selected namespaces, and provides them to the menu and the
+// overview through a React context. The change stream does not carry these kinds.
 import { createContext, useMemo, type ReactNode } from 'react';
 import type { ScheduleSeen } from '#core/why/why-schedule.ts';
 import type { TemplateSeen } from '#core/why/why-template.ts';
@@ -9,18 +11,18 @@ import { useRemote } from './use-remote.ts';
 
 const RENEW_MS = 10_000;
 
-/** The schedules and templates of the namespaces that lists show. The stream has no rows of them. */
+/** The schedules and templates of the selected namespaces. */
 export interface Definitions {
   readonly schedules: readonly ScheduleSeen[];
   readonly templates: readonly TemplateSeen[];
-  /** What could not be read, in words. */
+  /** Error messages for the lists that could not be read. */
   readonly unread: readonly string[];
 }
 
-/** Undefined until they were read once. */
+/** Undefined until the first load completes. */
 export const DefinitionsContext = createContext<Definitions | undefined>(undefined);
 
-/** Reads them once for the menu and the overview. */
+/** Loads the definitions in one component, so that its descendants share the requests. */
 export function WithDefinitions({ children }: { readonly children: ReactNode }) {
   const namespaces = useNamespaces();
   const { value } = useRemote(
@@ -46,7 +48,10 @@ function unreadText(what: string, [first, ...others]: readonly string[]): readon
   return [`${what} could not be read in ${first}${others.length === 0 ? '' : `, nor in ${others.length} more`}`];
 }
 
-/** One request for the whole cluster, if the reader may make it, spares one for each namespace. */
+/**
+ * Lists one kind in several namespaces. Tries a single cluster-wide request first, and falls back to one request per
+ * namespace if that fails, for example for lack of permission.
+ */
 async function readKind<Item>(plural: string, namespaces: readonly string[], signal: AbortSignal) {
   const everywhere = `k8s/apis/arpeggio.dev/v1alpha1/${plural}`;
   const all = namespaces.length > 1 ? await readAll<Item>(everywhere, signal).catch(() => undefined) : undefined;

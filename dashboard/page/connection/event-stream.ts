@@ -1,9 +1,9 @@
-/** Splits a stream of Server-Sent Events into the data of its events. Comments are left out. */
+/** An incremental parser for Server-Sent Events. It returns the data of each event, and ignores comments. */
 export class EventStreamReader {
   #rest = '';
   #data: string[] = [];
 
-  /** Takes the next piece of text, and returns the data of each event that it completes. */
+  /** Consumes the next chunk of text, and returns the data of each event that the chunk completes. */
   take(text: string): readonly string[] {
     const lines = (this.#rest + text).split(/\r\n|\n|\r(?!$)/);
     this.#rest = lines.pop() ?? '';

@@ -1,9 +1,12 @@
+// Sends one request for each namespace or row with limited concurrency, and tolerates partial failures.
 import { asProblem } from './problem.ts';
 
-/** The server has a limit for each user, and a namespace may take it long. */
+/**
+ * Maximum number of concurrent requests. The server limits the requests of each user, and one namespace can be slow.
+ */
 const atOnce = 6;
 
-/** Asks something about each namespace or row, a few at a time. The answers stand in their order. */
+/** Like `Promise.allSettled` over the subjects, with limited concurrency. The results are in input order. */
 export async function askEach<Subject, Answer>(
   subjects: readonly Subject[],
   ask: (subject: Subject) => Promise<Answer>,
@@ -21,8 +24,8 @@ export async function askEach<Subject, Answer>(
 }
 
 /**
- * Reads a list in each namespace. The caller may not read all of them, and the Redis of one may be away: that hides
- * nothing of the others. Fails only if no namespace can be read.
+ * Reads a list in each namespace and concatenates the results. A namespace that fails is skipped, for example because
+ * the user lacks permission or its Redis is down. Rejects only if all namespaces fail.
  */
 export async function readEvery<Item>(
   namespaces: readonly string[],

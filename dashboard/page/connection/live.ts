@@ -1,3 +1,5 @@
+// Keeps the lists of Workflows, queues, pools and workers up to date from the server's change stream (Server-Sent
+// Events). It reconnects with exponential backoff, and disconnects while the tab is hidden.
 import type { Change, Topic } from '../../messages.ts';
 import { RowStore } from '../rows/row-store.ts';
 import { Cell } from './cell.ts';
@@ -5,14 +7,14 @@ import { EventStreamReader } from './event-stream.ts';
 import { asProblem, type Problem } from './problem.ts';
 import { request } from './request.ts';
 
-/** The server sends a comment every 15 s. After three without any, the connection is dead. */
+/** The server sends a heartbeat every 15 s. The connection counts as dead after three missed heartbeats. */
 const SILENT_MS = 45_000;
 const SLOWEST_RETRY_MS = 15_000;
 const HIDDEN_MS = 5_000;
 
 export interface Connection {
   readonly phase: 'Connecting' | 'Live' | 'Lost';
-  /** When the server said anything last. */
+  /** When data was last received from the server. */
   readonly heardAtMs?: number;
   readonly problem?: Problem;
 }
@@ -23,7 +25,7 @@ const store = new RowStore();
 export const lists = new Cell(store.lists());
 export const connection = new Cell<Connection>({ phase: 'Connecting' });
 
-/** Follows the cluster until the function that it returns is called. The stream rests while the tab is hidden. */
+/** Subscribes to the changes of a namespace, or of all if it is empty. Returns the function that unsubscribes. */
 export function followCluster(namespace: string): () => void {
   const stopped = new AbortController();
   store.clear();
@@ -51,7 +53,7 @@ async function follow(namespace: string, stopped: AbortSignal): Promise<void> {
   }
 }
 
-/** Reads one stream to its end. Returns why it ended, or nothing if it rested because the tab was hidden. */
+/** Reads one stream until it ends. Returns the reason, or undefined if it was closed because the tab is hidden. */
 async function readStream(namespace: string, stopped: AbortSignal): Promise<Problem | undefined> {
   const own = new AbortController();
   const watch = watchdog(own);
@@ -78,7 +80,7 @@ async function readStream(namespace: string, stopped: AbortSignal): Promise<Prob
   }
 }
 
-/** Ends a stream that says nothing any more, or that nobody looks at. */
+/** Aborts the stream when its heartbeats stop, or when the tab has been hidden for `HIDDEN_MS`. */
 function watchdog(stream: AbortController) {
   let heardAtMs = Date.now();
   let hiddenAtMs: number | undefined;

@@ -1,6 +1,8 @@
+// The error type for the dashboard's failed requests. It classifies HTTP errors and network failures, and carries a
+// message that can be shown to the user.
 import { withNeededRole } from '#core/resources/needed-role.ts';
 
-/** Why the server did not give what the page asked for. */
+/** Why a request to the server failed. */
 export type ProblemKind = 'SignedOut' | 'Denied' | 'Missing' | 'Refused' | 'Unreachable';
 
 export class Problem extends Error {
@@ -19,7 +21,10 @@ const kinds: Readonly<Record<number, ProblemKind>> = {
   410: 'Missing',
 };
 
-/** Makes a Problem of a response. Kubernetes and the dashboard's server both explain themselves in `message`. */
+/**
+ * Converts an error response to a Problem. Both Kubernetes and the dashboard's server put their explanation in
+ * `message`.
+ */
 export function problemOf(status: number, body: string): Problem {
   const kind = kinds[status] ?? (status >= 502 && status <= 504 ? 'Unreachable' : 'Refused');
   const message = messageIn(body) ?? `The server answered with status ${status}.`;

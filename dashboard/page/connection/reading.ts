@@ -1,14 +1,17 @@
+// The request loop behind `useRemote`. It fetches one resource repeatedly, never runs two requests at the same time,
+// and backs off when the server is slow.
+
 interface Heard<Value> {
   readonly done: (value: Value) => void;
   readonly failed: (error: unknown) => void;
 }
 
-/** The rest after a reading, in times of how long it took. */
+/** The pause after a request, as a multiple of the request's duration. */
 const REST_FACTOR = 4;
 
 /**
- * Reads one thing again and again, one request at a time. Whoever asks during a request gets another one after it, so a
- * slow server is never asked faster than it answers, and every change is seen in the end.
+ * Refreshes that are requested during a fetch are coalesced into one more fetch after it. So a slow server never gets
+ * requests faster than it responds, and every change is eventually seen.
  */
 export class Reading<Value> {
   readonly #read: (signal: AbortSignal) => Promise<Value>;
@@ -34,7 +37,10 @@ export class Reading<Value> {
     if (!this.#isBusy) void this.#work();
   }
 
-  /** Asks because time has passed. What takes the server long is asked less often. */
+  /**
+   * A periodic refresh. It is skipped during a request and the pause after it, so that slow requests are made less
+   * often.
+   */
   renew(): void {
     if (!this.#isBusy && this.#nowMs() >= this.#restsUntilMs) this.ask();
   }

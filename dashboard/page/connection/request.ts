@@ -1,9 +1,11 @@
+// The dashboard page's HTTP client. It sends authenticated requests to the dashboard's server, and builds the paths
+// that the server proxies to the Kubernetes API and the data API.
 import { warningsIn } from '#core/base/http-warnings.ts';
 import { parseJson } from '#core/base/json-text.ts';
 import { Problem, problemOf } from './problem.ts';
 import { token } from './token.ts';
 
-/** Sends a request to the dashboard's server with the caller's token. Throws a Problem unless it succeeds. */
+/** Sends a request to the dashboard's server with the user's token. Throws a Problem unless it succeeds. */
 export async function request(path: string, init: RequestInit = {}): Promise<Response> {
   const headers = new Headers(init.headers);
   if (token.get() !== '') headers.set('authorization', `Bearer ${token.get()}`);
@@ -22,25 +24,28 @@ export async function readJson<Value>(path: string, signal?: AbortSignal): Promi
   return (await response.json()) as Value;
 }
 
-/** Like `readJson`, for an object whose numbers must keep their digits: it is shown as it is, or sent back. */
+/**
+ * Like `readJson`, but preserves the exact digits of numbers. Use it for an object that is displayed verbatim or sent
+ * back.
+ */
 export async function readExactly<Value>(path: string, signal?: AbortSignal): Promise<Value> {
   return parseExactly(await (await request(path, signal === undefined ? {} : { signal })).text()) as Value;
 }
 
 export function parseExactly(text: string): unknown {
-  // Older browsers cannot keep the text of a number.
+  // Older browsers cannot preserve the source text of a number.
   return 'rawJSON' in JSON ? parseJson(text) : JSON.parse(text);
 }
 
 export interface ItemPage<Item> {
   readonly items: readonly Item[];
-  /** The `continue` of the next page, `''` if this is the last. */
+  /** The `continue` token for the next page, or `''` if this is the last page. */
   readonly next: string;
 }
 
 /**
- * Reads a list of the data API. An empty one with a warning does not mean that there is nothing: the Redis of the queues is
- * away, say. Then it throws what the warning tells.
+ * Reads one page of a list from the data API. An empty list with a Warning header means that the data is unavailable,
+ * for example because Redis is down. In that case the warning is thrown as a Problem.
  */
 export async function readPage<Item>(
   path: string,
@@ -76,7 +81,7 @@ export async function readAll<Item>(
   return items;
 }
 
-/** Changes an object by a JSON merge patch. */
+/** Updates an object with a JSON merge patch. */
 export async function patch(path: string, change: unknown): Promise<void> {
   await request(path, {
     method: 'PATCH',
@@ -97,7 +102,7 @@ export async function createWorkflow(namespace: string, workflow: object): Promi
 
 const part = encodeURIComponent;
 
-/** The path of the objects of a kind, of the group `arpeggio.dev`, as the server passes it on to the Kubernetes API. */
+/** The proxied Kubernetes API path that lists a resource of the `arpeggio.dev` group. */
 export function listPath(resource: string, namespace: string): string {
   return `k8s/apis/arpeggio.dev/v1alpha1/namespaces/${part(namespace)}/${resource}`;
 }
@@ -106,7 +111,7 @@ export function arpeggioPath(resource: string, namespace: string, name: string):
   return `${listPath(resource, namespace)}/${part(name)}`;
 }
 
-/** The path of objects that the data API reads from the queues and runs. */
+/** The proxied path of a resource of the data API, which serves the contents of queues and runs. */
 export function dataPath(resource: string, namespace: string, name?: string): string {
   const list = `k8s/apis/data.arpeggio.dev/v1alpha1/namespaces/${part(namespace)}/${resource}`;
   return name === undefined ? list : `${list}/${part(name)}`;

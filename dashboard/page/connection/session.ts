@@ -1,3 +1,5 @@
+// The React context for the signed-in user's session, and the permission checks that decide which action buttons to
+// show.
 import { createContext, useContext } from 'react';
 import type { Session } from '../../messages.ts';
 
@@ -5,7 +7,7 @@ export const SessionContext = createContext<Session>({ user: '', namespaces: [],
 
 export type Changeable = keyof NonNullable<Session['mayChange']>;
 
-/** Whether the caller may change objects of a kind. Where the server does not say it, the page lets him try. */
+/** Whether the user may change objects of a kind. If the server sent no permissions, the page lets the user try. */
 export function useMayChange(kind: Changeable, namespace: string): boolean {
   return mayChangeIn(useContext(SessionContext), kind, namespace);
 }

@@ -1,8 +1,9 @@
+// Stores the user's Kubernetes bearer token in `sessionStorage`, and accepts one that is passed in the URL fragment.
 import { Cell } from './cell.ts';
 
 const KEY = 'arpeggio.token';
 
-/** The caller's token. It lives as long as the tab. */
+/** The user's token. It lasts until the tab is closed. */
 export const token = new Cell<string>(sessionStorage.getItem(KEY) ?? '');
 
 export function keepToken(value: string): void {
@@ -11,7 +12,10 @@ export function keepToken(value: string): void {
   token.set(value);
 }
 
-/** Takes the token out of an address that ends in `#token=…`, so that nobody copies it with the address. */
+/**
+ * Stores the token from a URL that ends in `#token=…`, and removes it from the URL so that nobody copies it with a
+ * link.
+ */
 export function takeTokenFromAddress(): void {
   const given = tokenIn(location.hash);
   if (given === undefined) return;

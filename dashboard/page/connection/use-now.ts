@@ -1,3 +1,5 @@
+// React hooks for the current time, which keep ages and durations ticking. All components share one timer, which skips
+// its updates while the tab is hidden.
 import { useSyncExternalStore } from 'react';
 
 const listeners = new Set<() => void>();
@@ -19,12 +21,12 @@ function subscribe(tell: () => void): () => void {
   };
 }
 
-/** The time in milliseconds, renewed every second. All who ask share one timer. */
+/** The current time in milliseconds, updated every second. */
 export function useNow(): number {
   return useSyncExternalStore(subscribe, () => now);
 }
 
-/** The time, renewed every minute: for what takes long to compute. */
+/** The current time rounded down to the minute, for components that are expensive to render. */
 export function useMinute(): number {
   return useSyncExternalStore(subscribe, () => now - (now % 60_000));
 }

@@ -1,28 +1,33 @@
+// The dashboard's data-fetching hook. It loads a value from the server, reloads it on a timer or when a version
+// changes, and keeps the last good value if a reload fails.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { asProblem, type Problem } from './problem.ts';
 import { Reading } from './reading.ts';
 
 export interface Remote<Value> {
-  /** The latest value that was read. It stays while a later reading fails. */
+  /** The last value that was loaded. It is retained when a later request fails. */
   readonly value?: Value;
-  /** Why the latest reading failed. */
+  /** Why the latest request failed. */
   readonly problem?: Problem;
   readonly isLoading: boolean;
   readonly reload: () => void;
 }
 
 export interface RemoteOptions {
-  /** Reads again when this changes: the row of the object in the live list, say. */
+  /** The value is reloaded when this changes. An example is the object's row in the live list. */
   readonly version?: unknown;
-  /** Reads again so often, or less often if the server needs long. Absent: only when `version` changes. */
+  /**
+   * The polling interval, which is stretched if the server is slow. If absent, the value is reloaded only when
+   * `version` changes.
+   */
   readonly everyMs?: number | undefined;
 }
 
 type Kept<Value> = { readonly key: string; readonly value?: Value; readonly problem?: Problem };
 
 /**
- * Reads something from the server and keeps it fresh. `key` names what is read: with another key, the old value is gone
- * at once. An undefined key reads nothing.
+ * Loads a value and keeps it fresh. `key` identifies the resource: when it changes, the old value is discarded
+ * immediately. An undefined key loads nothing.
  */
 export function useRemote<Value>(
   key: string | undefined,

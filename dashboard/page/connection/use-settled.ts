@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 
 const PAUSE_MS = 300;
 
-/** A text as it was when the typing last paused, so that the server does not search for every letter. */
+/** Debounces the text of a search field, so that the server does not get a request for every keystroke. */
 export function useSettled(text: string): string {
   const [settled, setSettled] = useState(text);
   useEffect(() => {

@@ -1,10 +1,11 @@
+// The table in which the dashboard shows costs, which are durations such as slot time and GPU time.
 import type { ReactNode } from 'react';
 import { spanWords } from '../text/time-words.ts';
 
 export interface CostRow {
   readonly key: string;
   readonly title: ReactNode;
-  /** One for each column. Undefined if it does not apply. */
+  /** One value for each column after the title. Undefined where the column does not apply. */
   readonly seconds: readonly (number | undefined)[];
 }
 
@@ -14,7 +15,7 @@ interface CostTableProps {
   readonly rows: readonly CostRow[];
 }
 
-/** Rows of times. The first column has their titles. */
+/** A table of durations, with the row titles in the first column. */
 export function CostTable({ label, columns, rows }: CostTableProps) {
   return (
     <div className="durations costs">
@@ -45,7 +46,7 @@ export function CostTable({ label, columns, rows }: CostTableProps) {
   );
 }
 
-/** Devices are paid for by the hour, so long times are not shown in days. */
+/** Formats a duration. Long ones are shown in hours instead of days, because devices are billed by the hour. */
 function costWords(seconds: number | undefined): string {
   if (seconds === undefined) return '–';
   if (seconds === 0) return '0';

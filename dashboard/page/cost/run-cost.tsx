@@ -1,3 +1,5 @@
+// Shows how much slot time and GPU time a run and each of its steps used. This is the Cost tab of a Workflow, and the
+// cost section of a past run.
 import { useMemo } from 'react';
 import { numberedElements, type GraphElement } from '#core/canvas/graph-element.ts';
 import { numbersIn } from '#core/cost/run-cost.ts';
@@ -13,7 +15,10 @@ import { CostTable } from './cost-table.tsx';
 
 const REFRESH_MS = 3_000;
 
-/** The cost of a Workflow. Once it has ended it comes from the history, which also has that of short runs. */
+/**
+ * The Cost tab. If the run has ended and its status has no final cost, the cost is read from the run history, which
+ * also covers short runs.
+ */
 export function CostView({ workflow }: { readonly workflow: Workflow }) {
   const { metadata, status = {} } = workflow;
   const path = dataPath('pastworkflows', metadata.namespace, `${metadata.name}:${runUidOf(workflow)}`);
@@ -33,7 +38,10 @@ export function CostView({ workflow }: { readonly workflow: Workflow }) {
   );
 }
 
-/** The time of slots and GPUs of a run and of its steps. Without a `spec`, the steps have only their numbers. */
+/**
+ * The cost table of a run and its steps. Without a `spec`, steps are identified by their number instead of their name
+ * and path.
+ */
 export function RunCost({ cost, spec }: { readonly cost: ShownCost | undefined; readonly spec: unknown }) {
   const elements = useMemo(() => elementsOf(spec), [spec]);
   if (cost === undefined) return <p className="costs faint">No cost is recorded. Only workers of pools record it.</p>;
@@ -67,7 +75,7 @@ interface StepTitleProps {
   readonly element: GraphElement | undefined;
 }
 
-/** A step has the same name as in the graph. Its place tells apart the calls of one task. */
+/** Names a step as the graph does. Its path in the spec distinguishes several calls of the same task. */
 function StepTitle({ step, task, element }: StepTitleProps) {
   const place = element?.path ?? `step ${step}`;
   return (

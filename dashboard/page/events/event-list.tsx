@@ -1,3 +1,4 @@
+// Polls and lists the Kubernetes Events of one object, on the pages of a run and of a pool.
 import { useRemote } from '../connection/use-remote.ts';
 import { Ago } from '../parts/ago.tsx';
 import { spaced } from '../text/state-signs.ts';
@@ -10,7 +11,7 @@ interface EventListProps {
   readonly name: string;
 }
 
-/** What Kubernetes remembers of an object. It forgets Events after an hour. */
+/** The object's Events, newest first. Kubernetes deletes Events after an hour. */
 export function EventList({ namespace, name }: EventListProps) {
   const { value, problem } = useRemote(`events ${namespace} ${name}`, (signal) => readEvents(namespace, name, signal), {
     everyMs: REFRESH_MS,

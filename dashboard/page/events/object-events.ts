@@ -1,6 +1,8 @@
+// Reads the Kubernetes Events of an object for the dashboard, and hides the differences between the old and new fields
+// for an Event's time and count.
 import { readJson } from '../connection/request.ts';
 
-/** The fields of a Kubernetes Event that people read. */
+/** The fields of a Kubernetes Event that the dashboard shows. */
 export interface ObjectEvent {
   readonly metadata: { readonly uid: string; readonly creationTimestamp: string };
   readonly reason?: string;
@@ -12,7 +14,10 @@ export interface ObjectEvent {
   readonly series?: { readonly count?: number; readonly lastObservedTime?: string };
 }
 
-/** Events of all objects with a name. A pool and its Deployment share theirs. The latest come first. */
+/**
+ * The Events of all objects with this name, newest first. A pool and its Deployment have the same name, so both are
+ * included.
+ */
 export async function readEvents(
   namespace: string,
   name: string,

@@ -1,3 +1,5 @@
+// The dashboard's Costs page: the GPU time and slot time of each namespace and pool over a period, split into runs,
+// plain tasks and idle time.
 import { Fragment } from 'react';
 import { costParts } from '#core/cost/charges.ts';
 import type { Place } from '../address/routes.ts';
@@ -22,7 +24,6 @@ const units = [
   ['slotSeconds', 'Slots'],
 ] as const;
 
-/** The time of GPUs and slots of each namespace and pool, and who used it. */
 export function CostsPage({ place }: { readonly place: Place }) {
   const { since = '720h' } = place.query;
   const list = useTaskList('poolcosts', { selector: selectorOf({ since }), everyMs: REFRESH_MS });
@@ -60,7 +61,7 @@ function Costs({ pools }: { readonly pools: readonly PoolCost[] }) {
   );
 }
 
-/** The sum of each namespace, followed by its pools. */
+/** One row with the total of each namespace, followed by a row for each of its pools. */
 function rowsOf(all: readonly PoolCost[], unit: (typeof units)[number][0]): readonly CostRow[] {
   const pools = all.filter((each) => each[unit] !== undefined);
   const sumsOf = (some: readonly PoolCost[]): readonly number[] =>

@@ -1,3 +1,5 @@
+// The dashboard page for one failure group, which is all failures of a task with the same kind of error. It shows
+// counts, the latest traceback and log, and recent attempts.
 import { KeptMessages } from '../actions/kept-messages.tsx';
 import { addressOf, type PlaceOf } from '../address/routes.ts';
 import { dataPath, readJson } from '../connection/request.ts';
@@ -11,7 +13,7 @@ import { Traceback } from '../tasks/traceback.tsx';
 import { countWords } from '../text/counts.ts';
 import { Evidence } from '../workflow/evidence.tsx';
 
-/** One group of failures with the traceback and the log of the latest. It stays as it is while somebody reads it. */
+/** Loads the group once and does not poll, so that a traceback does not change while the user reads it. */
 export function FailurePage({ place }: { readonly place: PlaceOf<'failure'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath('taskfailures', namespace, name);

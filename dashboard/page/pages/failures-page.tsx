@@ -1,3 +1,4 @@
+// The dashboard's Failures page: a searchable list of task failures, grouped by task name and kind of error.
 import { addressOf, type Place } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { useSettled } from '../connection/use-settled.ts';
@@ -17,7 +18,6 @@ import { countWords } from '../text/counts.ts';
 
 const REFRESH_MS = 5_000;
 
-/** The failures of all tasks, grouped by task and kind of error. */
 export function FailuresPage({ place }: { readonly place: Place }) {
   const { q = '', since = '24h' } = place.query;
   const { isHeld, handlers } = useHold();

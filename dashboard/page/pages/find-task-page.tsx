@@ -1,3 +1,5 @@
+// The dashboard's "Find a task" page. It looks up a Celery task id among the waiting tasks and in the result stores, so
+// it also finds tasks that ran outside a pool.
 import { useContext, useState, type ReactNode, type SyntheticEvent } from 'react';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import { addressOf, addressWith, type Place } from '../address/routes.ts';
@@ -18,14 +20,13 @@ interface Found {
   readonly result: TaskResultFields;
 }
 
-/** Finds a waiting task or a result by its Celery id, whoever sent it and whoever ran it. */
 export function FindTaskPage({ place }: { readonly place: Place }) {
   const id = place.query['id'] ?? '';
   const [text, setText] = useState(id);
   const [searches, setSearches] = useState(0);
   const search = (event: SyntheticEvent): void => {
     event.preventDefault();
-    // The same id again leaves the address as it is, but the task may have gone on.
+    // Searching for the same id does not change the URL, so force a reload: the task may have progressed.
     if (text.trim() === id) setSearches(searches + 1);
     if (text.trim() !== '') location.hash = addressWith(place, { id: text.trim() });
   };
@@ -67,7 +68,10 @@ function FoundTask({ id, version }: { readonly id: string; readonly version: num
   return <StoredResult id={id} {...value} />;
 }
 
-/** The stored result of a task, or else the children. A task that no pool began may have one, like the body of a failed chord. */
+/**
+ * Shows the stored result of a task, or `children` if there is none. A task that no pool started can still have a
+ * result, such as the body of a failed chord.
+ */
 export function ResultOr({ id, children }: { readonly id: string; readonly children: ReactNode }) {
   const { namespaces } = useContext(SessionContext);
   const { value, isLoading } = useRemote(`task ${id}`, (signal) => find(id, namespaces, signal));
@@ -107,7 +111,7 @@ function StoredResult({ id, namespace, result }: Found & { readonly id: string }
   );
 }
 
-/** The id does not say the namespace, so every one is asked. */
+/** Queries every namespace, because a task id does not identify one. */
 async function find(id: string, namespaces: readonly string[], signal: AbortSignal): Promise<Found> {
   const answers = await askEach(namespaces, async (namespace) => ({
     namespace,

@@ -1,3 +1,5 @@
+// The dashboard's Dead letters page. It lists the messages that no worker could handle and the retained messages of
+// failed tasks, each with its reason, and lets the user resend or drop them.
 import { useContext } from 'react';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { allLettersActions, letterActions, readLetters, type Letter } from '../actions/letter-actions.ts';
@@ -13,15 +15,14 @@ import { Arguments } from '../parts/arguments.tsx';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
 
-/** So many get a card. The filter and the actions for all cover the others. */
+/** Maximum number of dead letters that are rendered. The filter and the bulk actions also cover the others. */
 const MOST = 200;
 const REFRESH_MS = 10_000;
 
-/** Messages that no worker could handle and those of failed tasks, with the reason. */
 export function LettersPage({ place }: { readonly place: Place }) {
   const { queues } = useCell(lists);
   const { q = '' } = place.query;
-  // Only queues that have some are asked.
+  // Query only the namespaces whose queues have dead letters.
   const full = (queues ?? []).filter(({ dead = 0 }) => dead > 0);
   const namespaces = [...new Set(full.map(({ namespace }) => namespace))];
   const { value, problem, reload } = useRemote(

@@ -1,3 +1,5 @@
+// The dashboard's start page. It lists the problems that need attention, one entry for each root cause, followed by
+// task activity and the number of Workflows in each state.
 import { useContext, useMemo } from 'react';
 import { addressOf } from '../address/routes.ts';
 import { useCell } from '../connection/cell.ts';
@@ -17,7 +19,6 @@ import { useRunRows } from '../workflow/canvas-runs.ts';
 const MOST = 100;
 const MOST_SUFFERERS = 5;
 
-/** What needs a person, and how much goes on. */
 export function OverviewPage() {
   const known = useCell(lists);
   const minute = useMinute();
@@ -57,7 +58,9 @@ interface TroublesProps {
   readonly definitions: Definitions | undefined;
 }
 
-/** It says that all is well only of what it has read. */
+/**
+ * Reports that all is well only after the schedules and templates have loaded, and lists those that could not be read.
+ */
 function Troubles({ troubles, definitions }: TroublesProps) {
   const unread = definitions?.unread.map((text) => (
     <p key={text} className="faint">

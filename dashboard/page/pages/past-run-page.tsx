@@ -1,3 +1,5 @@
+// The dashboard page for one ended run from the run history: its outcome, failures, step durations and cost. It works
+// even if the Workflow has been deleted.
 import { addressOf, type PlaceOf } from '../address/routes.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
@@ -11,7 +13,6 @@ import { Durations } from '../workflow/durations.tsx';
 import { Failures } from '../workflow/failures.tsx';
 import type { PastRun } from '../workflow/past-runs.ts';
 
-/** A run that has ended. Its Workflow may be gone. */
 export function PastRunPage({ place }: { readonly place: PlaceOf<'pastRun'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath('pastworkflows', namespace, name);

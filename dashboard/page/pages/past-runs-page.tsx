@@ -1,3 +1,5 @@
+// The dashboard's Past runs page: a searchable list of ended runs from the run history, including those whose Workflow
+// was deleted.
 import { addressOf, addressWith, type Place } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { useNamespaces } from '../connection/namespace.ts';
@@ -16,7 +18,6 @@ const spans = { '24h': 'A day', '168h': 'A week', '': 'All that are kept' } as c
 const FIRST_SPAN = '168h';
 const OLDER = 'There may be older runs. To find them, add words to the filter, or a time such as until=48h.';
 
-/** Runs that have ended, also those whose Workflow was deleted. */
 export function PastRunsPage({ place }: { readonly place: Place }) {
   const namespaces = useNamespaces();
   const { q = '', since = FIRST_SPAN } = place.query;

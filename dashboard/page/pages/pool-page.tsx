@@ -1,3 +1,5 @@
+// The dashboard page for one WorkerPool: its size and the reason for it, charts, scaling history and pods, with buttons
+// to scale and pause it.
 import { useState } from 'react';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
@@ -23,7 +25,6 @@ import { PoolBeat } from '../pool/pool-beat.tsx';
 import { PoolHistory } from '../pool/pool-history.tsx';
 import { PoolWorkers } from '../pool/pool-workers.tsx';
 
-/** One WorkerPool: its size and why it has it, its pods, and what happened to its size. */
 export function PoolPage({ place }: { readonly place: PlaceOf<'pool'> }) {
   const { namespace, name } = place.parameters;
   const known = useCell(lists);
@@ -32,7 +33,7 @@ export function PoolPage({ place }: { readonly place: PlaceOf<'pool'> }) {
   const path = arpeggioPath('workerpools', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readJson<WorkerPool>(path, signal), {
     version: row,
-    // The row does not change when beat sends a task.
+    // Poll a pool that runs Celery beat, because its row does not change when beat sends a task.
     everyMs: row?.hasBeat === true ? 5_000 : undefined,
   });
   if (row === undefined || value === undefined)

@@ -1,3 +1,5 @@
+// The dashboard's Pools page: a live list of WorkerPools with their pods, their waiting tasks, and the reason for their
+// current size.
 import { useMemo } from 'react';
 import type { PoolRow, QueueRow } from '../../messages.ts';
 import { useChosenRows } from '../actions/chosen-rows.tsx';
@@ -15,7 +17,6 @@ import { poolStanding } from '../rows/causes.ts';
 import { waitingFor } from '../rows/waiting-tasks.ts';
 import { countWords } from '../text/counts.ts';
 
-/** Every WorkerPool: its pods, what waits for it, and why it has that many. */
 export function PoolsPage() {
   const { pools, queues } = useCell(lists);
   const columns = useMemo(() => columnsWith(queues ?? [], pools ?? []), [queues, pools]);

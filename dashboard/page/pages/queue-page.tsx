@@ -1,3 +1,5 @@
+// The dashboard page for one TaskQueue: its depth and rates, charts, the pools that serve it, and the tasks at the head
+// of the queue.
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { parkedText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { QueuedTaskFields } from '#core/resources/queue-contents/queued-task.ts';
@@ -21,7 +23,6 @@ import { countWords, rateWords } from '../text/counts.ts';
 import { BusiestKeys } from '../waiting/busiest-keys.tsx';
 import { WaitingNames } from '../waiting/waiting-names.tsx';
 
-/** One TaskQueue: its numbers, who serves it, and the tasks that come next. */
 export function QueuePage({ place }: { readonly place: PlaceOf<'queue'> }) {
   const { namespace, name } = place.parameters;
   const { queues, pools } = useCell(lists);

@@ -1,3 +1,5 @@
+// The dashboard's Queues page: a live list of TaskQueues with their depth, rates, workers and dead letters. Selected
+// queues can be paused or resumed.
 import { useMemo } from 'react';
 import type { PoolRow, QueueRow } from '../../messages.ts';
 import { useChosenRows } from '../actions/chosen-rows.tsx';
@@ -37,7 +39,6 @@ const columnsWith = (queues: readonly QueueRow[], pools: readonly PoolRow[]): re
   { key: 'why', title: '', cell: (row) => queueStanding(row, { queues, pools }).why?.sentence },
 ];
 
-/** Every TaskQueue with what waits in it. */
 export function QueuesPage() {
   const { queues, pools } = useCell(lists);
   const columns = useMemo(() => columnsWith(queues ?? [], pools ?? []), [queues, pools]);

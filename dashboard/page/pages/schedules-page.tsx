@@ -1,3 +1,5 @@
+// The dashboard's Schedules page: a list of CronWorkflows with their next and last run, and buttons to suspend them or
+// start a run now.
 import type { ReactNode } from 'react';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
@@ -56,7 +58,7 @@ function Buttons({ schedule, done }: { readonly schedule: CronWorkflow; readonly
   return <ActionButtons actions={actions} done={done} />;
 }
 
-/** The run behind which times pass is a link. */
+/** The remarks, with a link to the unfinished run that is holding the schedule back. */
 function remarksWithLink(schedule: CronWorkflow): ReactNode {
   const [text, name = ''] = [remarksOf(schedule), schedule.status?.behind?.workflow];
   const at = name === '' ? -1 : text.indexOf(name);
@@ -70,7 +72,7 @@ function remarksWithLink(schedule: CronWorkflow): ReactNode {
   );
 }
 
-/** What keeps a run from beginning, and what was skipped. */
+/** Describes what prevents a run from starting, which scheduled times were skipped, and the progress of a backfill. */
 function remarksOf({ status = {} }: CronWorkflow): string {
   const { state, conditions = [], skips = [], backfill } = status;
   const skipped = skips.map(({ reason, count }) => `${count.toLocaleString('en')} ${spaced(reason).toLowerCase()}`);
@@ -85,7 +87,6 @@ function readSchedules(namespace: string, signal: AbortSignal): Promise<readonly
   return readAll(listPath('cronworkflows', namespace), signal, parseExactly);
 }
 
-/** Every CronWorkflow with its next and its last run. */
 export function SchedulesPage() {
   const namespaces = useNamespaces();
   const { value, problem, reload } = useRemote(

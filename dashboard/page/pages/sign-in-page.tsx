@@ -4,7 +4,10 @@ import { keepToken } from '../connection/token.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { Mark } from '../shell/mark.tsx';
 
-/** Asks for a Kubernetes token. It stays in this tab and goes to the dashboard's server only. */
+/**
+ * The dashboard's sign-in form, which asks for a Kubernetes token. The token is stored only for this tab, and is sent
+ * only to the dashboard's server.
+ */
 export function SignInPage({ problem }: { readonly problem: Problem | undefined }) {
   const [text, setText] = useState('');
   const signIn = (event: SyntheticEvent): void => {

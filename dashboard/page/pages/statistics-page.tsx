@@ -1,3 +1,4 @@
+// The dashboard's Statistics page: for each task name, its rate, failures, retries, and time spent waiting and running.
 import { addressOf, type Place } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
@@ -17,7 +18,6 @@ const REFRESH_MS = 10_000;
 const times = sinceChoices('10m', '1h', '24h', '168h');
 const orders = Object.entries(summaryOrders).map(([order, { words }]) => [order as SummaryOrder, words] as const);
 
-/** Rate, failures, retries, waiting and running time for each name of a task. */
 export function StatisticsPage({ place }: { readonly place: Place }) {
   const { q = '', since = '24h' } = place.query;
   const order = orders.find(([each]) => each === place.query['order'])?.[0] ?? 'busiest';

@@ -1,3 +1,4 @@
+// The dashboard page with the statistics of one task name: totals, charts over time, and a comparison between releases.
 import { addressOf, type PlaceOf } from '../address/routes.ts';
 import { Ago } from '../parts/ago.tsx';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
@@ -15,7 +16,6 @@ import { countWords } from '../text/counts.ts';
 const REFRESH_MS = 10_000;
 const choices = sinceChoices('10m', '1h', '24h', '168h');
 
-/** The figures of the tasks with one name: over time, and for each release. */
 export function TaskNamePage({ place }: { readonly place: PlaceOf<'taskName'> }) {
   const { namespace, task } = place.parameters;
   const { since = '24h' } = place.query;

@@ -1,3 +1,5 @@
+// The dashboard page for one attempt of a task: its state, timing, traceback, result and log. It polls until the
+// attempt has ended.
 import { useState } from 'react';
 import { KeptMessages } from '../actions/kept-messages.tsx';
 import { addressOf, type PlaceOf } from '../address/routes.ts';
@@ -22,7 +24,6 @@ import { Evidence } from '../workflow/evidence.tsx';
 
 const REFRESH_MS = 3_000;
 
-/** One attempt of a task: how it went, its traceback, its result and its log. */
 export function TaskPage({ place }: { readonly place: PlaceOf<'task'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath('taskattempts', namespace, name);
@@ -74,7 +75,7 @@ function Attempt({ attempt, problem }: { readonly attempt: TaskAttempt; readonly
   );
 }
 
-/** What can be done to the task in its state, with its arguments while a message has them. */
+/** The actions that apply to the task in its state, and its arguments if its message still exists. */
 function Steering({ attempt }: { readonly attempt: TaskAttempt }) {
   const { metadata, state, taskId, queue } = attempt;
   if (state === 'Running') return <RunningTask attempt={attempt} />;

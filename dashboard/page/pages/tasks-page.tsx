@@ -1,3 +1,5 @@
+// The dashboard's Tasks page: a filterable list of the task attempts of all pools, whether a Workflow or a Celery
+// client sent them.
 import { useMemo } from 'react';
 import { addressOf, addressWith, type Place, type Query } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
@@ -16,7 +18,7 @@ import { FindTaskPage, ResultOr } from './find-task-page.tsx';
 
 const REFRESH_MS = 3_000;
 
-/** The tasks of all pools, whoever sent them. With `id` in the address it looks for one in the result stores. */
+/** Shows the list, or looks up one task in the result stores if the URL has an `id`. */
 export function TasksPage({ place }: { readonly place: Place }) {
   return place.query['id'] === undefined ? <TaskList place={place} /> : <FindTaskPage place={place} />;
 }
@@ -80,7 +82,7 @@ function NoTasks({ query }: { readonly query: Query }) {
       ) : null}
     </Notice>
   );
-  // A filter may hide the attempts of a task that has some.
+  // With a filter, an empty list does not prove that the task has no attempts.
   const isFiltered = [state, task, queue, pool, pod, until].some(Boolean);
   return mayBeId && !isFiltered ? <ResultOr id={id}>{notice}</ResultOr> : notice;
 }

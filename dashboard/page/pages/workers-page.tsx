@@ -1,3 +1,4 @@
+// The dashboard's Workers page: a live list of worker pods, each with the tasks that it is running.
 import type { WorkerRow } from '../../messages.ts';
 import { addressOf, type Place } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
@@ -14,7 +15,6 @@ import { Lacks } from '../tasks/list-state.tsx';
 import { RunsNow, useWork, type Work } from '../tasks/runs-now.tsx';
 import { countWords } from '../text/counts.ts';
 
-/** Every worker pod, with the tasks that it runs now. */
 export function WorkersPage({ place }: { readonly place: Place }) {
   const { workers } = useCell(lists);
   const words = place.query['q'] ?? '';

@@ -1,3 +1,5 @@
+// The dashboard page for one Workflow or CanvasRun: what it is waiting for or why it failed, its failures, and tabs
+// such as the graph and the timeline.
 import type { WorkflowRow } from '../../messages.ts';
 import { addressOf, type PlaceOf } from '../address/routes.ts';
 import { useCell } from '../connection/cell.ts';
@@ -12,12 +14,14 @@ import { liveRun } from '../workflow/read-progress.ts';
 import { RunViews } from '../workflow/run-views.tsx';
 import { WorkflowHead } from '../workflow/workflow-head.tsx';
 
-/** The live list tells when a run changed. Between two changes of its row, steps may still change. */
+/**
+ * The polling interval of a running Workflow. A change of its row in the live list also reloads it, but steps can
+ * change while the row does not.
+ */
 const REFRESH_MS = 3_000;
-/** No list tells when a run without a Workflow changed. */
+/** The polling interval of a CanvasRun. It is shorter because the live list does not report changes of CanvasRuns. */
 const IN_REDIS_MS = 1_500;
 
-/** One run: what it waits for or why it failed, its failures, and its graph. */
 export function WorkflowPage({ place }: { readonly place: PlaceOf<'workflow'> }) {
   const { namespace, name } = place.parameters;
   const row = useCell(lists).workflows?.find((one) => one.name === name && one.namespace === namespace);
@@ -63,7 +67,7 @@ interface NotReadProps {
   readonly reload: () => void;
 }
 
-/** A Workflow that was deleted may still be found among the past runs. */
+/** Shows why the run could not be loaded. A deleted Workflow may still be among the past runs, so it links to them. */
 function NotRead({ namespace, name, problem, reload }: NotReadProps) {
   return (
     <section className="page">

@@ -1,3 +1,5 @@
+// The dashboard's Workflows page: a live list of all Workflows and CanvasRuns that the user may see, newest first, with
+// a search field, state tabs and bulk actions.
 import { useDeferredValue, useMemo } from 'react';
 import type { WorkflowRow } from '../../messages.ts';
 import { useChosenRows } from '../actions/chosen-rows.tsx';
@@ -26,7 +28,7 @@ const columns: readonly Column<WorkflowRow>[] = [
   { key: 'took', title: 'Took', cell: (row) => <Took from={row.startedAt} to={row.finishedAt} /> },
 ];
 
-/** Every run that the caller may see, the newest first. The filter stands in the address. */
+/** The filter is stored in the URL, so that it can be shared. */
 export function WorkflowsPage({ place }: { readonly place: Place }) {
   const filter = workflowFilterOf(place.query);
   const { rows: workflows, ...inRedis } = useRunRows(filter.words);
@@ -129,7 +131,7 @@ function WhatHappens({ state, why, step }: WorkflowRow) {
   return why === undefined || state === 'Succeeded' ? text && <span className="faint">{text}</span> : text;
 }
 
-/** A run that succeeded needs no bar: only what is different draws the eye. */
+/** A run that succeeded gets no progress bar, so that the others stand out. */
 function Progress(row: WorkflowRow) {
   return (
     <>

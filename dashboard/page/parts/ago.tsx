@@ -1,7 +1,10 @@
 import { useNow } from '../connection/use-now.ts';
 import { agoWords, inWords, timeOf } from '../text/time-words.ts';
 
-/** A moment as people say it. The exact time appears when the pointer rests on it. */
+/**
+ * Shows a timestamp relative to now, in the past or the future, and updates every second. The tooltip has the exact
+ * time.
+ */
 export function Ago({ time }: { readonly time: string | undefined }) {
   const now = useNow();
   const at = timeOf(time);

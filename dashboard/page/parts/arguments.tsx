@@ -3,7 +3,7 @@ interface ArgumentsProps {
   readonly kwargs?: string | undefined;
 }
 
-/** The positional and the named arguments of a message, as JSON. Nothing if they could not be read. */
+/** Shows the positional and keyword arguments of a task message as JSON. Renders nothing if they could not be read. */
 export function Arguments({ args, kwargs }: ArgumentsProps) {
   if (args === undefined && kwargs === undefined) return null;
   return (

@@ -3,13 +3,15 @@ import { addressWith, type Place } from '../address/routes.ts';
 interface ChoiceChipsProps {
   readonly label: string;
   readonly place: Place;
-  /** The key in the query of the address. */
+  /** The name of the query parameter. */
   readonly name: string;
   readonly choices: readonly (readonly [value: string, words: string])[];
   readonly chosen: string;
 }
 
-/** One choice among a few, kept in the address. */
+/**
+ * A row of chips that selects one of a few values. Each chip is a link, so the selection is stored in the URL's query.
+ */
 export function ChoiceChips({ label, place, name, choices, chosen }: ChoiceChipsProps) {
   return (
     <nav className="chips choices" aria-label={label}>

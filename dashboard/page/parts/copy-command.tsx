@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 
-/** A command that does the same in a terminal, with a button that copies it. */
+/** Shows a shell command, with a button that copies it to the clipboard. */
 export function CopyCommand({ command, label }: { readonly command: string; readonly label?: string }) {
   const [isCopied, setCopied] = useState(false);
   const text = useRef<HTMLElement>(null);
@@ -8,7 +8,7 @@ export function CopyCommand({ command, label }: { readonly command: string; read
     if (text.current !== null) getSelection()?.selectAllChildren(text.current);
   };
   const copy = (): void => {
-    // Browsers have no clipboard for pages without a certificate. The reader then copies what is selected.
+    // The Clipboard API is unavailable over plain HTTP. Select the text instead, so that the user can copy it.
     if (!isSecureContext) {
       select();
       return;

@@ -1,4 +1,4 @@
-/** A name that loses its beginning if it is too long. Names of tasks and of pods differ at their end. */
+/** Shows a name, and truncates its start if it is too long, because the names of tasks and pods differ at the end. */
 export function EndKept({ name }: { readonly name: string }) {
   return (
     <span className="clip end-kept">

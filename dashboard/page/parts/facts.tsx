@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 
 export type Fact = readonly [title: string, value: ReactNode];
 
-/** Names and values. A fact without a value is left out. */
+/** A list of labelled values, for the details of a task or step. Entries without a value are omitted. */
 export function Facts({ facts }: { readonly facts: readonly Fact[] }) {
   return (
     <dl className="facts">

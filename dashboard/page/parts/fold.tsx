@@ -1,6 +1,9 @@
 import { useState, type ReactNode } from 'react';
 
-/** Its content is made when it is opened for the first time, so nothing is fetched that nobody reads. */
+/**
+ * A collapsible section. Its content is mounted when it is first opened, so nothing is fetched for a section that stays
+ * closed.
+ */
 export function Fold({
   title,
   isOpen,

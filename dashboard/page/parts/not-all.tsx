@@ -1,12 +1,12 @@
 interface NotAllProps {
   readonly shown: number;
-  /** How many are read of each namespace. */
+  /** Maximum number of items that are read from each namespace. */
   readonly most: number;
-  /** Shows all of them. */
+  /** The shell command that lists all items. */
   readonly command: string;
 }
 
-/** Says below a long list that it may go on. */
+/** A notice below a list that has reached its limit, which says that there may be more items. */
 export function NotAll({ shown, most, command }: NotAllProps) {
   if (shown < most) return null;
   return (

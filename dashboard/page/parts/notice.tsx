@@ -1,3 +1,4 @@
+// What the dashboard shows instead of content: an empty state, a failed request, or a loading skeleton.
 import type { ReactNode } from 'react';
 import type { Problem, ProblemKind } from '../connection/problem.ts';
 import { CopyCommand } from './copy-command.tsx';
@@ -8,7 +9,7 @@ interface NoticeProps {
   readonly tone?: 'plain' | 'bad' | 'held';
 }
 
-/** Says why there is nothing to see, and what to do about it. */
+/** An empty state. It says why there is nothing to show, and what to do about it. */
 export function Notice({ title, children, tone = 'plain' }: NoticeProps) {
   return (
     <div className={`notice notice-${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>
@@ -28,7 +29,7 @@ const titles: Readonly<Record<ProblemKind, string>> = {
 
 interface ProblemNoticeProps {
   readonly problem: Problem;
-  /** A command that does the same, or that finds out more. */
+  /** A shell command that shows the same data, or helps to diagnose the problem. */
   readonly command?: string | undefined;
   readonly retry?: () => void;
 }
@@ -47,7 +48,7 @@ export function ProblemNotice({ problem, command, retry }: ProblemNoticeProps) {
   );
 }
 
-/** Grey lines in the place of what is being loaded. */
+/** Grey placeholder lines for content that is loading. */
 export function Loading({ what }: { readonly what: string }) {
   return (
     <div className="loading" role="status">

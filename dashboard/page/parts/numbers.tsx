@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 
 export type Figure = readonly [title: string, value: ReactNode];
 
-/** The numbers of an object, side by side. */
+/** A horizontal row of labelled key numbers, at the top of the page of a queue, pool, task or past run. */
 export function Numbers({ figures }: { readonly figures: readonly Figure[] }) {
   return (
     <dl className="figures">

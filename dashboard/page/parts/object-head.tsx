@@ -1,21 +1,22 @@
+// The header of the page of a queue, pool, template or past run: breadcrumb, name, action buttons, state, and the
+// diagnosis if there is one.
 import type { ReactNode } from 'react';
 import type { Why } from '#core/why/why.ts';
 import { StateWord } from './state-mark.tsx';
 import { WhyLines } from './why-lines.tsx';
 
 interface ObjectHeadProps {
-  /** The list that the object is in. */
+  /** The title of the list page that the breadcrumb links to. */
   readonly list: string;
   readonly listHref: string;
   readonly namespace: string;
   readonly name: string;
   readonly state: string;
-  /** What is wrong, or why tasks wait. */
+  /** The diagnosis: what is wrong, or why tasks are waiting. */
   readonly why?: Why | undefined;
   readonly children: ReactNode;
 }
 
-/** The top of the page of a queue or a pool. */
 export function ObjectHead({ list, listHref, namespace, name, state, why, children }: ObjectHeadProps) {
   return (
     <header className="run-head">

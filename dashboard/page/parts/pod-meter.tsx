@@ -1,7 +1,7 @@
 import { shownFault } from '#core/why/pool-stop.ts';
 import type { PoolRow } from '../../messages.ts';
 
-/** How many pods a pool has of those that it may have. */
+/** A bar that shows a pool's ready pods and its starting or stuck pods, relative to its maximum size. */
 export function PodMeter({ ready = 0, desired, max, seen }: PoolRow) {
   const wanted = desired ?? ready;
   const part = (count: number) => ({ width: `${(100 * count) / Math.max(max, wanted, 1)}%` });

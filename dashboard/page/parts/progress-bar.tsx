@@ -1,6 +1,6 @@
 import { progressWords, type Counts } from '../text/counts.ts';
 
-/** How far a run or a group is: succeeded, failed, cancelled, under way, and what is left. */
+/** The progress bar of a run or group, with segments for the succeeded, failed, cancelled and running tasks. */
 export function ProgressBar({ done, total, running, failed, cancelled = 0 }: Counts) {
   const most = Math.max(total, 1);
   const part = (count: number) => ({ width: `${(100 * Math.max(0, count)) / most}%` });

@@ -7,7 +7,7 @@ interface SearchFieldProps {
   readonly onChange: (value: string) => void;
 }
 
-/** A filter. The key `/` leads to it from anywhere on the page. */
+/** The search input that filters a list. Pressing `/` anywhere on the page focuses it. */
 export function SearchField({ label, hint, value, onChange }: SearchFieldProps) {
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {

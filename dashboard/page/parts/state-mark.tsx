@@ -1,3 +1,4 @@
+// Renders the state of a run, task, queue or pool as a coloured SVG icon, with or without its label.
 import type { ReactNode } from 'react';
 import { signOf, type Shape } from '../text/state-signs.ts';
 
@@ -32,7 +33,7 @@ const drawings: Readonly<Record<Shape, ReactNode>> = {
   ),
 };
 
-/** The shape of a state in its colour. Say the word beside it, or give `isAlone`. */
+/** The icon of a state. Put the label next to it, or set `isAlone` so that screen readers announce it. */
 export function StateMark({ state, isAlone = false }: { readonly state: string; readonly isAlone?: boolean }) {
   const { shape, tone, word } = signOf(state);
   const spoken = isAlone ? ({ role: 'img', 'aria-label': word } as const) : ({ 'aria-hidden': true } as const);
@@ -43,7 +44,7 @@ export function StateMark({ state, isAlone = false }: { readonly state: string; 
   );
 }
 
-/** Shape, word and colour of a state. */
+/** The icon and label of a state, in its colour. */
 export function StateWord({ state }: { readonly state: string }) {
   const { tone, word } = signOf(state);
   return (

@@ -6,13 +6,13 @@ interface TookProps {
   readonly to: string | undefined;
 }
 
-/** How long something took, or has taken so far. */
+/** Shows the time between two timestamps. Without an end, it counts up to now. */
 export function Took({ from, to }: TookProps) {
   const now = useNow();
   const begun = timeOf(from);
   if (begun === undefined) return null;
   const ended = timeOf(to);
   const span = (ended ?? now) - begun;
-  // Kubernetes has times in whole seconds, so a shorter span is not known.
+  // Kubernetes timestamps have a resolution of one second, so a shorter duration is unknown.
   return <span>{span < 1_000 ? '< 1 s' : spanWords(span)}</span>;
 }

@@ -1,3 +1,5 @@
+// The virtualised table that all long lists of the dashboard use. It renders only the visible rows, and supports
+// keyboard navigation and row selection.
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { useCallback, useRef, useSyncExternalStore, type KeyboardEvent, type ReactNode } from 'react';
 
@@ -7,7 +9,7 @@ export interface Column<Row> {
   readonly cell: (row: Row) => ReactNode;
 }
 
-/** Which rows the reader has chosen, to act on all of them. */
+/** The rows that the user has selected for a bulk action. */
 export interface Choice<Row> {
   readonly nameOf: (row: Row) => string;
   readonly has: (row: Row) => boolean;
@@ -15,18 +17,18 @@ export interface Choice<Row> {
 }
 
 interface VirtualTableProps<Row> {
-  /** What the table holds, for those who hear the page. It is also the class that lays out the columns. */
+  /** The table's name for screen readers. `kind` selects the CSS class that lays out the columns. */
   readonly label: string;
   readonly kind: string;
   readonly columns: readonly Column<Row>[];
   readonly rows: readonly Row[];
   readonly keyOf: (row: Row) => string;
-  /** The least height of a row in pixels, and the one on a phone. A row grows with its text. */
+  /** The minimum row height in pixels, on a wide screen and on a phone. A row grows with its text. */
   readonly heights: readonly [wide: number, narrow: number];
   readonly choice?: Choice<Row> | undefined;
 }
 
-/** The head stays above the rows and would hide the first one after a jump. */
+/** The height of the sticky header, which would otherwise cover the row that is scrolled to. */
 const HEAD_HEIGHT = 33;
 
 const narrow = window.matchMedia('(max-width: 760px)');
@@ -41,7 +43,7 @@ export function useIsNarrow(): boolean {
   return useSyncExternalStore(subscribe, () => narrow.matches);
 }
 
-/** A table of any length, of which only the visible rows exist. The arrow keys move from row to row. */
+/** A table of any length. The arrow keys move the focus from row to row. */
 export function VirtualTable<Row>({ label, kind, columns, rows, keyOf, heights, choice }: VirtualTableProps<Row>) {
   const scroller = useRef<HTMLDivElement>(null);
   const height = useIsNarrow() ? heights[1] : heights[0];
@@ -105,7 +107,7 @@ function Cells<Row>({
   ));
 }
 
-/** It stands in the margin of its row, so the columns are laid out as without it. */
+/** The checkbox is positioned in the row's margin, so it does not affect the column layout. */
 function Box<Row>({
   label,
   rows,
@@ -129,7 +131,7 @@ function Box<Row>({
 
 interface HeadProps {
   readonly columns: readonly Pick<Column<never>, 'key' | 'title'>[];
-  /** Stands before the first title. */
+  /** Rendered before the first column title. */
   readonly children: ReactNode;
 }
 

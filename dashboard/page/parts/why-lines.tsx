@@ -3,7 +3,7 @@ import { partsOf } from '#core/why/together.ts';
 import type { Why } from '#core/why/why.ts';
 import { CopyCommand } from './copy-command.tsx';
 
-/** Everything that is in the way, each with the command that helps. */
+/** Shows why a run, queue or pool is blocked: a sentence for each cause, and a command that helps to fix it. */
 export function WhyLines({ why }: { readonly why: Why }) {
   return partsOf(why).map(({ sentence, command }, at) => (
     <Fragment key={sentence}>

@@ -1,9 +1,11 @@
+// The section of a pool's page about predictive scaling. It lists the predicted work for which `startAhead` has started
+// or kept pods.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { guessText } from '#core/scaling/ahead/guess-text.ts';
 import { useNow } from '../connection/use-now.ts';
 import { Ago } from '../parts/ago.tsx';
 
-/** The expected work for which a pool with `startAhead` has pods. */
+/** Renders nothing for a pool without `startAhead`. */
 export function PoolAhead({ pool: { spec, status } }: { readonly pool: WorkerPool }) {
   const nowMs = useNow();
   const limit = spec.autoscaling?.startAhead;

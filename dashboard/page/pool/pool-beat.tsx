@@ -1,10 +1,12 @@
+// The section of a pool's page about Celery beat: whether it is sending, and the last run, next run and missed runs of
+// each periodic task.
 import type { BeatEntry } from '#core/resources/beat-status.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { failingWords } from '#core/why/beat-trouble.ts';
 import { Ago } from '../parts/ago.tsx';
 
-/** The schedule that the pool's beat sends: each entry's last and next run, and what was missed. */
+/** Renders nothing for a pool without `celery.beat`. */
 export function PoolBeat({ pool: { spec, status = {} } }: { readonly pool: WorkerPool }) {
   if (spec.celery?.beat === undefined) return null;
   const { entries = [], entryCount = 0 } = status.beat ?? {};

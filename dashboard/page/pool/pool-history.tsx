@@ -3,7 +3,10 @@ import { decisionText } from '#core/why/decision-text.ts';
 import { EventList } from '../events/event-list.tsx';
 import { Ago } from '../parts/ago.tsx';
 
-/** The sizes that the pool had. The pool and its Deployment have the same name, so their Events stand together. */
+/**
+ * The section of a pool's page with its recent scaling decisions and Kubernetes Events. The Events include those of its
+ * Deployment, which has the same name.
+ */
 export function PoolHistory({ pool: { metadata, status = {} } }: { readonly pool: WorkerPool }) {
   const { lastDecision, earlierDecisions = [] } = status;
   const decisions = [...(lastDecision === undefined ? [] : [lastDecision]), ...earlierDecisions];

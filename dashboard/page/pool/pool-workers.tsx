@@ -4,7 +4,7 @@ import { Ago } from '../parts/ago.tsx';
 import { StateWord } from '../parts/state-mark.tsx';
 import { workerState } from '../rows/worker-state.ts';
 
-/** The pods of a pool. */
+/** The section of a pool's page that lists its worker pods, each with its state and node. */
 export function PoolWorkers({ namespace, pool }: { readonly namespace: string; readonly pool: string }) {
   const { workers = [] } = useCell(lists);
   const own = workers.filter((worker) => worker.namespace === namespace && worker.pool === pool);

@@ -1,3 +1,5 @@
+// Computes the "Needs attention" list of the overview page, and its badge in the menu. It applies the checks of
+// `kubectl arpeggio doctor` to the live lists, and yields one entry for each root cause.
 import type { ResourceKind } from '#core/resources/api-group.ts';
 import { hasFailed, withFailedRuns, type RunOutcome } from '#core/why/failed-runs.ts';
 import { findTroubles, type Finding, type NamespaceSeen, type Subject } from '#core/why/troubles.ts';
@@ -10,28 +12,28 @@ import { shown, surroundingsIn } from './causes.ts';
 import type { Lists } from './row-store.ts';
 import { standingOf } from './workflow-filter.ts';
 
-/** An object, as a link shows it. */
+/** A link to an object. */
 export interface Mention {
   readonly kind: string;
   readonly name: string;
   readonly href: string;
 }
 
-/** One cause for which something does not go on by itself. */
+/** One root cause that blocks work, or a run that failed. */
 export interface Attention extends Mention {
   readonly key: string;
-  /** The state whose mark it gets. */
+  /** The state whose icon the entry shows. */
   readonly state: string;
   readonly namespace: string;
   readonly why: Why;
   readonly since: string | undefined;
-  /** The other objects that suffer from it. */
+  /** The other objects that the cause affects. */
   readonly sufferers: readonly Mention[];
 }
 
 type Known = Lists & Pick<NamespaceSeen, 'schedules' | 'templates'>;
 
-/** What needs a person, as `kubectl arpeggio doctor` finds it, and then the failures of the last day. */
+/** The problems that `kubectl arpeggio doctor` would report, followed by the runs that failed in the last day. */
 export function attentionOf(known: Known, nowMs: number): readonly Attention[] {
   const { workflows = [], queues = [], pools = [], schedules = [], templates = [] } = known;
   const runsIn = Map.groupBy(workflows, ({ namespace }) => namespace);
@@ -48,7 +50,7 @@ export function attentionOf(known: Known, nowMs: number): readonly Attention[] {
       schedules: schedulesIn.get(namespace),
       templates: templatesIn.get(namespace),
     };
-    // Unlike other warnings, this one becomes an outage if nobody acts.
+    // Warnings are omitted, except for a nearly full Redis, which becomes an outage if nobody acts.
     const found = findTroubles(seen).filter(({ level, why }) => level !== 'Warning' || why.cause === 'RedisNearlyFull');
     const named = new Map(rows.map((row) => [row.name, row]));
     return withFailedRuns(found, rows.filter(hasFailed).map(outcomeOf), nowMs).map((finding) => {
@@ -88,7 +90,10 @@ function entryOf(
   };
 }
 
-/** First what others wait for, then runs that wait, then those that failed. Room in the operator comes by itself. */
+/**
+ * The sort order: causes that block other objects, blocked runs, then failed runs. Runs that wait for capacity in the
+ * operator come last, because that resolves itself.
+ */
 function rankOf({ kind, state }: Attention): number {
   if (kind !== 'Workflow') return 0;
   if (state === 'OperatorFull') return 3;

@@ -1,8 +1,10 @@
+// Helpers that add CanvasRuns (runs without a Workflow object) to the dashboard's list of Workflows: which namespaces
+// to query, with which selectors, and how to merge the rows.
 import { canvasRunParts } from '#core/queue-contents/select-canvas-runs.ts';
 import type { QueueRow, WorkflowRow } from '../../messages.ts';
 import { newestFirst } from './row-store.ts';
 
-/** The namespaces to ask for runs without a Workflow. */
+/** The namespaces to query for CanvasRuns: those with a queue that allows them. */
 export function namespacesWithCanvasRuns(
   namespaces: readonly string[],
   queues: readonly QueueRow[] | undefined,
@@ -12,12 +14,12 @@ export function namespacesWithCanvasRuns(
   return namespaces.filter((namespace) => homes.has(namespace));
 }
 
-/** A selector cannot contain these signs in a value. */
+/** Characters that a value in a field selector cannot contain. */
 const signs = /[,=!()\\]+/;
 
 /**
- * The field selectors of a filter: for live runs, failures and successes. They let some others through, which the page
- * then leaves out.
+ * The field selectors for a search text: one each for live, failed and succeeded runs. They can match too many runs, so
+ * the page filters again.
  */
 export function canvasRunSelectors(words: string): readonly string[] {
   const wanted = words.split(/\s+/).filter((word) => !word.startsWith('-'));
@@ -25,7 +27,10 @@ export function canvasRunSelectors(words: string): readonly string[] {
   return canvasRunParts.map((selector) => [selector, ...texts].join());
 }
 
-/** One row for each name: that of the Workflow if there is one, else the one that was read last. */
+/**
+ * Merges the rows by name. The row of a Workflow wins over that of a CanvasRun, and among CanvasRuns the one that was
+ * read last.
+ */
 export function withCanvasRuns(
   workflows: readonly WorkflowRow[],
   runs: readonly WorkflowRow[],

@@ -1,3 +1,5 @@
+// Derives the displayed state of a queue or pool, and the diagnosis of any problem, from the live lists. It uses the
+// same logic as `kubectl arpeggio why`.
 import { cutText } from '#core/base/cut-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { worstOf } from '#core/why/together.ts';
@@ -7,17 +9,20 @@ import { conditionOf, holdsUp, type Surroundings, type Why } from '#core/why/why
 import type { PoolRow, QueueRow } from '../../messages.ts';
 import type { Lists } from './row-store.ts';
 
-/** How a queue or a pool stands, by the judgement that `kubectl arpeggio why` prints. */
+/** The state and diagnosis of a queue or pool. */
 export interface Standing {
-  /** One word, which `signOf` knows. */
+  /** A state name that `signOf` knows. */
   readonly state: string;
-  /** What is wrong, or why tasks wait. Absent if neither is the case. */
+  /** What is wrong, or why tasks are waiting. Absent if neither applies. */
   readonly why?: Why | undefined;
 }
 
 type Known = Partial<Pick<Lists, 'queues' | 'pools' | 'workers'>>;
 
-/** The queues, pools and stopping pods of one namespace. A list that the caller may not see stays absent. */
+/**
+ * The context for a diagnosis: the queues, pools and stopping pods of one namespace. A list that the user may not see
+ * is absent.
+ */
 export function surroundingsIn(namespace: string, { queues, pools, workers }: Known): Surroundings {
   return {
     queues: seenOf(rowsIn(namespace, queues)),
@@ -26,10 +31,13 @@ export function surroundingsIn(namespace: string, { queues, pools, workers }: Kn
   };
 }
 
-/** Lists never change, so each is grouped once. */
+/** Lists are immutable, so each is grouped by namespace only once. */
 const grouped = new WeakMap<readonly object[], ReadonlyMap<string, readonly object[]>>();
 
-/** The server sends no rows of a namespace that the caller may not list, so no rows prove nothing. */
+/**
+ * Returns undefined instead of an empty list, because the server also sends no rows for a namespace that the user may
+ * not list.
+ */
 function rowsIn<Row extends { readonly namespace: string }>(
   namespace: string,
   rows: readonly Row[] | undefined,
@@ -40,7 +48,7 @@ function rowsIn<Row extends { readonly namespace: string }>(
   return groups.get(namespace) as readonly Row[] | undefined;
 }
 
-/** The same rows give the same list, so that `core/why` indexes it once. */
+/** The same rows yield the same array, so that `core/why` indexes it only once. */
 const seenLists = new WeakMap<readonly object[], readonly unknown[]>();
 
 function seenOf<Seen>(rows: readonly { readonly seen: Seen }[] | undefined): readonly Seen[] | undefined {

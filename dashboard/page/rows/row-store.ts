@@ -1,10 +1,15 @@
+// The browser's copy of the live lists of Workflows, queues, pools and workers. `live.ts` applies the events of the
+// server's change stream to it.
 import type { Change, Rows, Topic } from '../../messages.ts';
 
 export type Lists = { readonly [Name in Topic]: readonly Rows[Name][] | undefined };
 
 export const nothingKnown: Lists = { workflows: undefined, queues: undefined, pools: undefined, workers: undefined };
 
-/** What the page knows of the cluster. Lists are made anew only for topics that changed. */
+/**
+ * Stores rows by UID, and exposes them as sorted arrays. Only the arrays of changed topics are rebuilt, so the others
+ * keep their identity.
+ */
 export class RowStore {
   readonly #rows = new Map<Topic, Map<string, Rows[Topic]>>();
   #lists: Lists = nothingKnown;
@@ -33,7 +38,10 @@ export class RowStore {
   }
 }
 
-/** Workflows stand with the newest first, everything else by name. The UID decides between equals, so rows stay put. */
+/**
+ * Sorts Workflows newest first, and everything else by namespace and name. The UID breaks ties, so that the order is
+ * stable.
+ */
 function inOrder(topic: Topic, rows: Rows[Topic][]): readonly Rows[Topic][] {
   if (topic === 'workflows') return rows.sort(newestFirst);
   return rows.sort((a, b) => compare(a.namespace, b.namespace) || compare(a.name, b.name) || compare(a.uid, b.uid));

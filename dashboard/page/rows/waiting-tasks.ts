@@ -1,11 +1,12 @@
+// Counts the waiting tasks of a queue or pool, for the dashboard's pages of queues and pools.
 import type { PoolRow, QueueRow } from '../../messages.ts';
 
-/** Tasks that the operator holds back until workers are near wait as much as those in the broker. */
+/** The tasks that wait in the broker, plus those that the operator holds back because of backpressure. */
 export function waitingIn({ waiting, held }: QueueRow): number | undefined {
   return waiting === undefined ? undefined : waiting + (held ?? 0);
 }
 
-/** Tasks that wait in the queues of a pool. Undefined if no queue says it. */
+/** The tasks that wait in the queues that a pool serves. Undefined if none of them reports a count. */
 export function waitingFor({ namespace, queues }: PoolRow, all: readonly QueueRow[]): number | undefined {
   const served = all.filter((queue) => queue.namespace === namespace && queues.includes(queue.name));
   const counts = served.flatMap((queue) => waitingIn(queue) ?? []);

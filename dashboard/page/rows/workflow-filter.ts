@@ -1,7 +1,8 @@
+// Filters the dashboard's list of Workflows by search text and by state category, and counts the runs in each category.
 import type { WorkflowRow } from '../../messages.ts';
 import { hasEnded, signOf } from '../text/state-signs.ts';
 
-/** Groups of states by what a person looks for. */
+/** The categories into which the states of runs are grouped, one for each tab of the list. */
 export const standings = ['waiting', 'running', 'failed', 'succeeded', 'cancelled'] as const;
 export type Standing = (typeof standings)[number];
 
@@ -31,8 +32,9 @@ export function workflowFilterOf(query: Readonly<Record<string, string>>): Workf
 }
 
 /**
- * The rows that a filter lets through, and how many of each standing its words alone would. Every word has to occur in
- * the name, namespace, state, step, cause or a label; a word with a minus in front must not.
+ * Returns the rows that match the filter, and for each category the number of rows that match the search text alone.
+ * Every word must occur in the name, namespace, state, step, cause or a label. A word with a leading minus must not
+ * occur.
  */
 export function filterWorkflows(
   rows: readonly WorkflowRow[],
@@ -62,7 +64,7 @@ function matcherOf(words: string): (row: WorkflowRow) => boolean {
   };
 }
 
-/** Rows never change, so the text of each is made once. */
+/** Rows are immutable, so the search text of each is built only once. */
 const texts = new WeakMap<WorkflowRow, string>();
 
 function searchedText(row: WorkflowRow): string {

@@ -1,3 +1,5 @@
+// Computes the counts next to the entries of the dashboard's menu: problems that need attention, running Workflows and
+// dead letters.
 import { useContext, useMemo } from 'react';
 import type { PageName } from '../address/routes.ts';
 import { useCell } from '../connection/cell.ts';
@@ -13,7 +15,7 @@ export interface Badge {
   readonly tone: 'bad' | 'busy';
 }
 
-/** The numbers beside the entries of the menu. A number that is 0 does not appear. */
+/** The badge of each page. A count of 0 gets no badge. */
 export function useBadges(): Partial<Record<PageName, Badge>> {
   const known = useCell(lists);
   const definitions = useContext(DefinitionsContext);

@@ -1,3 +1,5 @@
+// Shows whether the dashboard is receiving live updates from its server: an indicator in the sidebar, and a banner
+// while it is disconnected.
 import { useCell } from '../connection/cell.ts';
 import { connection } from '../connection/live.ts';
 import { useNow } from '../connection/use-now.ts';
@@ -5,7 +7,7 @@ import { agoWords } from '../text/time-words.ts';
 
 const SLOW_MS = 20_000;
 
-/** Whether the page is live. If it is not: since when, and why. */
+/** Shows "Live", or how long ago the last data arrived. */
 export function ConnectionState() {
   const { phase, heardAtMs } = useCell(connection);
   const now = useNow();
@@ -16,7 +18,7 @@ export function ConnectionState() {
   return <span className={`connection connection-${phase === 'Live' && !isStale ? 'live' : 'off'}`}>{text}</span>;
 }
 
-/** Stands above the page while what it shows may be out of date. */
+/** A banner above the page, which warns that its data may be stale and says why. */
 export function LostBanner() {
   const { phase, heardAtMs, problem } = useCell(connection);
   const now = useNow();

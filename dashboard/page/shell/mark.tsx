@@ -1,4 +1,4 @@
-/** The sign of the product: the notes of a chord, one after the other. */
+/** The Arpeggio logo as inline SVG: the rising notes of a broken chord. */
 export function Mark() {
   return (
     <svg className="brand-mark" viewBox="0 0 32 32" width="28" height="28" aria-hidden="true">

@@ -1,9 +1,10 @@
+// The dashboard's navigation menu: its groups of pages, their titles, and their badges.
 import { addressOf, type PageName } from '../address/routes.ts';
 import { useBadges, type Badge } from './badges.ts';
 
 const overview = { page: 'overview', title: 'Overview' } as const;
 
-/** `below` is the page of one row of the list. */
+/** `below` is the detail page for a row of that list. The entry is also highlighted on that page. */
 const groups = [
   {
     title: 'Work',
@@ -44,7 +45,7 @@ export function titleOf(page: PageName): string {
   return (entries.find((entry) => covers(entry, page)) ?? overview).title;
 }
 
-/** The pages in their groups. A phone shows the names of the groups as links, and the pages of the current one. */
+/** On a phone, the menu shows the group names as links, and only the pages of the current group. */
 export function Menu({ page, namespace }: { readonly page: PageName; readonly namespace: string }) {
   const badges = useBadges();
   const linkTo = (entry: Entry) => (

@@ -1,3 +1,5 @@
+// The layout around every page of the dashboard: a sidebar with the menu, the namespace and theme selectors, the
+// connection state and the signed-in user.
 import { useEffect, useRef, type ReactNode } from 'react';
 import type { Session } from '../../messages.ts';
 import { addressOf, type Place } from '../address/routes.ts';
@@ -17,7 +19,6 @@ interface ShellProps {
   readonly children: ReactNode;
 }
 
-/** What stands around every page: the way to the others, the namespace, and who is signed in. */
 export function Shell({ session, place, namespace, choose, children }: ShellProps) {
   const main = useRef<HTMLElement>(null);
   const { page } = place;

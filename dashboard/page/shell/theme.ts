@@ -1,3 +1,4 @@
+// The dashboard's colour theme (system, light or dark), which is stored in `localStorage`.
 import { Cell } from '../connection/cell.ts';
 
 export const themes = ['system', 'light', 'dark'] as const;
@@ -13,7 +14,10 @@ export function chooseTheme(name: Theme): void {
   showTheme();
 }
 
-/** The style sheet has both themes; the attribute chooses one against the system's wish. */
+/**
+ * Sets `data-theme` on the root element. The style sheet has both themes, and this attribute overrides the system
+ * preference.
+ */
 export function showTheme(): void {
   document.documentElement.dataset['theme'] = theme.get();
 }

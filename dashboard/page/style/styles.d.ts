@@ -1,2 +1,2 @@
-/** esbuild puts imported style sheets into page.css. */
+/** Lets TypeScript accept imports of style sheets, which esbuild bundles into page.css. */
 declare module '*.css';

@@ -1,3 +1,5 @@
+// The filter controls of the dashboard's Tasks page: state, task name, queue, pool, pod and time. Their values are
+// stored in the URL's query.
 import type { TaskAttemptState } from '#core/resources/queue-contents/task-attempt.ts';
 import type { Place } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
@@ -13,7 +15,7 @@ const usualStates: readonly Choice[] = [
   ['', 'Recent'],
   ...['Running', 'Failed', 'Retried', 'Succeeded', 'Scheduled'].map((state) => [state, state] as const),
 ];
-/** The list beside the schema would bring zod into the page. */
+/** Repeated here, because importing the list from the schema's module would add zod to the browser bundle. */
 const otherStates: readonly TaskAttemptState[] = [
   'Lost',
   'Revoked',
@@ -27,11 +29,10 @@ const otherStates: readonly TaskAttemptState[] = [
 
 interface AttemptFiltersProps {
   readonly place: Place;
-  /** The listed attempts. They may name pods that are gone. */
+  /** The listed attempts. They add pods that no longer exist to the options. */
   readonly attempts: readonly TaskAttempt[];
 }
 
-/** The filters of the list of tasks. The address holds them. */
 export function AttemptFilters({ place, attempts }: AttemptFiltersProps) {
   const { queues = [], workers = [], pools = [] } = useCell(lists);
   const { value: summaries } = useTaskList('tasksummaries', { selector: 'since=24h' });
@@ -68,13 +69,13 @@ function same(values: readonly string[]): readonly Choice[] {
 
 interface SelectProps {
   readonly place: Place;
-  /** The key in the query of the address. */
+  /** The name of the query parameter. */
   readonly name: string;
   readonly label: string;
-  /** The words for no choice. */
+  /** The label of the option that applies no filter. */
   readonly any: string;
   readonly choices: readonly Choice[];
-  /** Another control shows the value. */
+  /** Shows no selection, because another control displays the current value. */
   readonly isIdle?: boolean;
 }
 

@@ -1,3 +1,4 @@
+// A short list of task attempts, on the pages of a task and of a failure group.
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
 import { addressOf } from '../address/routes.ts';
 import { Ago } from '../parts/ago.tsx';
@@ -9,7 +10,7 @@ interface Line extends Pick<TaskAttemptFields, 'taskId' | 'error' | 'pod' | 'sta
   readonly state: string;
 }
 
-/** A few attempts, each with a link to its page. */
+/** Shows the time, state, error and pod of each attempt, with a link to its page. */
 export function AttemptLines({ namespace, lines }: { readonly namespace: string; readonly lines: readonly Line[] }) {
   return (
     <ol className="lines">

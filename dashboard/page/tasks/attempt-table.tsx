@@ -1,3 +1,4 @@
+// The table of task attempts on the dashboard's Tasks page, and its columns.
 import { addressOf } from '../address/routes.ts';
 import { Ago } from '../parts/ago.tsx';
 import { EndKept } from '../parts/end-kept.tsx';
@@ -7,7 +8,7 @@ import { TaskCell } from './task-cell.tsx';
 import type { TaskAttempt } from './task-lists.ts';
 import { RanFor, Waited } from './task-times.tsx';
 
-/** Attempts of tasks. A row leads to the traceback and the log. */
+/** Each row links to the attempt's page, which has the traceback and the log. */
 export function AttemptTable({ attempts }: { readonly attempts: readonly TaskAttempt[] }) {
   return (
     <VirtualTable

@@ -1,3 +1,5 @@
+// Renders the loading, error and warning states of a list from `useTaskList`, so that pages need to render only its
+// items.
 import type { ReactNode } from 'react';
 import type { Remote } from '../connection/use-remote.ts';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
@@ -6,12 +8,12 @@ import type { TaskList } from './task-lists.ts';
 interface ListStateProps<Item> {
   readonly list: Remote<TaskList<Item>>;
   readonly what: string;
-  /** The same in a terminal. */
+  /** The equivalent shell command, which is shown if the list cannot be loaded. */
   readonly command: string;
   readonly children: (list: TaskList<Item>) => ReactNode;
 }
 
-/** Shows a list once it is read, below everything that it is known to lack. */
+/** Renders `children` once the list has loaded, below any warnings that it is stale or incomplete. */
 export function ListState<Item>({ list: { value, problem, reload }, what, command, children }: ListStateProps<Item>) {
   if (value === undefined)
     return problem === undefined ? (
@@ -31,7 +33,7 @@ export function ListState<Item>({ list: { value, problem, reload }, what, comman
 
 const MOST_WARNINGS = 3;
 
-/** What is missing in a list. */
+/** Warnings about missing or stale data. All but the first few are collapsed. */
 export function Lacks({ warnings }: { readonly warnings: readonly string[] }) {
   if (warnings.length === 0) return null;
   const lines = (texts: readonly string[]) => texts.map((text) => <p key={text}>{text}</p>);

@@ -1,3 +1,4 @@
+// The part of a task's page that appears while the task is running: its arguments, and a button that revokes it.
 import { useState } from 'react';
 import type { RunningTaskFields } from '#core/resources/queue-contents/running-task.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
@@ -11,7 +12,7 @@ import type { TaskAttempt } from './task-lists.ts';
 
 const REFRESH_MS = 5_000;
 
-/** The arguments of a task that runs, and the button that revokes it. The task of a Workflow is stopped on its run's page. */
+/** A task that belongs to a Workflow gets no Revoke button, because it is stopped from the page of its run. */
 export function RunningTask({ attempt }: { readonly attempt: TaskAttempt }) {
   const { namespace, name } = attempt.metadata;
   const path = dataPath('runningtasks', namespace, name);

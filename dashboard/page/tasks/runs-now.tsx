@@ -1,3 +1,4 @@
+// Loads and renders what each worker pod is running, for the dashboard's Workers page.
 import { useMemo } from 'react';
 import type { WorkerRow } from '../../messages.ts';
 import { addressOf } from '../address/routes.ts';
@@ -5,17 +6,20 @@ import { Took } from '../parts/took.tsx';
 import { useCurrentTasks, type CurrentTask } from '../workflow/current-tasks.ts';
 import { useTaskList, type TaskWorker } from './task-lists.ts';
 
-/** What a worker pod does. */
+/** What a worker pod is running. */
 export interface Work {
-  /** Undefined until it has begun a task, and for workers that are too old to keep the record. */
+  /**
+   * From the worker's attempt events. Undefined until it has started a task, and for worker versions that do not report
+   * events.
+   */
   readonly recorded: TaskWorker | undefined;
-  /** The running tasks that belong to Workflows. These are also known of old workers. */
+  /** The running tasks that belong to Workflows. These are known for older worker versions too. */
   readonly steps: readonly CurrentTask[];
 }
 
 const REFRESH_MS = 3_000;
 
-/** The work of the pods in these namespaces, and what is not known of it. */
+/** Loads the activity of the pods in these namespaces, with warnings about what could not be read. */
 export function useWork(namespaces: readonly string[]) {
   const steps = useCurrentTasks(namespaces);
   const { value, problem } = useTaskList('taskworkers', { everyMs: REFRESH_MS });
@@ -33,7 +37,7 @@ export function useWork(namespaces: readonly string[]) {
   };
 }
 
-/** The task that a worker has run for the longest time, and how many others it runs. */
+/** Shows a worker's longest-running task, and how many others it is running. */
 export function RunsNow({ worker, work: { recorded, steps } }: { readonly worker: WorkerRow; readonly work: Work }) {
   const { namespace, name, why } = worker;
   const [first, ...others] = recorded?.running ?? [];

@@ -1,3 +1,4 @@
+// The charts on the statistics page of one task name: running time, waiting time and number of attempts over time.
 import type { TaskFigures } from '#core/resources/queue-contents/task-summary.ts';
 import { Chart, type Line } from '../charts/chart.tsx';
 import { countScale, secondsScale } from '../charts/scales.ts';
@@ -5,7 +6,7 @@ import { useMinute } from '../connection/use-now.ts';
 import { countsOf, momentsOf, spanOf } from './summary-series.ts';
 import type { TaskSummary } from './task-lists.ts';
 
-/** The figures of one task name over time. A dashed vertical line is the first attempt of a release. */
+/** A dashed vertical line marks the first attempt of each new release. */
 export function SummaryCharts({ summary }: { readonly summary: TaskSummary }) {
   const span = spanOf(summary, useMinute());
   const releases = summary.releases.map(({ firstSeenTime }) => Date.parse(firstSeenTime)).toSorted((a, b) => a - b);

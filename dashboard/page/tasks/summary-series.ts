@@ -1,12 +1,17 @@
+// Converts the statistics of one task name (a TaskSummary) into the time range and data points of its charts. A step
+// here is one time bucket of the series.
 import type { TaskFigures, TaskSummaryFields } from '#core/resources/queue-contents/task-summary.ts';
 import type { Moment, Span } from '../charts/chart-model.ts';
 
 type Summary = Pick<TaskSummaryFields, 'sinceTime' | 'stepSeconds' | 'series' | 'releases'>;
 
-/** A young task gets a chart of at least so many steps. */
+/** Minimum number of steps in a chart, for a task that first ran only recently. */
 const LEAST_STEPS = 12;
 
-/** From the beginning of a summary, or from when its task was first seen, to the end of the step that is under way. */
+/**
+ * The time range of the charts. It starts with the summary or with the task's first attempt, and ends with the current
+ * step.
+ */
 export function spanOf(summary: Summary, nowMs: number): Span {
   const { sinceTime, stepSeconds, series = [] } = summary;
   const stepMs = stepSeconds * 1_000;
@@ -16,13 +21,13 @@ export function spanOf(summary: Summary, nowMs: number): Span {
   return { fromMs: Math.max(Date.parse(sinceTime), beginMs), toMs, stepMs };
 }
 
-/** Infinity for a task of which no attempt has ended. */
+/** When the task was first seen. Infinity if none of its attempts has ended. */
 function firstMsOf({ series = [], releases }: Summary): number {
   const times = [...series.slice(0, 1).map(({ time }) => time), ...releases.map(({ firstSeenTime }) => firstSeenTime)];
   return Math.min(...times.map((time) => Date.parse(time)));
 }
 
-/** One number of each step in which attempts ended. */
+/** One data point for each step in which attempts ended. */
 export function momentsOf(
   { series = [] }: Summary,
   numberOf: (step: TaskFigures) => number | undefined,
@@ -30,7 +35,7 @@ export function momentsOf(
   return series.map((step) => ({ atMs: Date.parse(step.time), value: numberOf(step) }));
 }
 
-/** A count for each step. A step without attempts counts 0, but only since the task was first seen. */
+/** A count for every step since the task was first seen. A step without attempts counts as 0. */
 export function countsOf(summary: Summary, span: Span, countOf: (step: TaskFigures) => number): readonly Moment[] {
   const counts = new Map(momentsOf(summary, countOf).map(({ atMs, value }) => [atMs, value]));
   const firstMs = firstMsOf(summary);

@@ -4,11 +4,14 @@ import { EndKept } from '../parts/end-kept.tsx';
 interface TaskCellProps {
   readonly task: string;
   readonly namespace: string;
-  /** Where the row leads. */
+  /** The page that the row links to. */
   readonly href: string;
 }
 
-/** The name of a task as the link of its row. Names are long, so the namespace stands there only if there are several. */
+/**
+ * The table cell with a task's name, which is the link of its row. Names are long, so the namespace is added only if
+ * the list spans several.
+ */
 export function TaskCell({ task, namespace, href }: TaskCellProps) {
   return (
     <>

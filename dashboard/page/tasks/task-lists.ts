@@ -1,3 +1,5 @@
+// Loads the data API's lists of task attempts, failure groups, statistics, workers and pool costs, across the selected
+// namespaces. A namespace that cannot be read becomes a warning instead of failing the list.
 import { useMemo } from 'react';
 import { warningsIn } from '#core/base/http-warnings.ts';
 import type { PoolCostFields } from '#core/resources/queue-contents/pool-cost.ts';
@@ -31,7 +33,7 @@ interface Items {
 
 export interface TaskList<Item> {
   readonly items: readonly Item[];
-  /** What the list lacks, in sentences. */
+  /** Messages that say what is missing from the list. */
   readonly warnings: readonly string[];
   /** The namespaces that have more items than were read. */
   readonly cutShort: readonly string[];
@@ -40,11 +42,11 @@ export interface TaskList<Item> {
 interface ListOptions {
   readonly selector?: string;
   readonly everyMs?: number | undefined;
-  /** Default: the chosen ones. */
+  /** Defaults to the selected namespaces. */
   readonly namespace?: string;
 }
 
-/** Reads a list of the workers' record, and keeps it fresh. */
+/** Loads one of these lists, and polls it if `everyMs` is set. */
 export function useTaskList<Resource extends keyof Items>(
   resource: Resource,
   { selector = '', everyMs, namespace }: ListOptions,
@@ -59,7 +61,10 @@ export function useTaskList<Resource extends keyof Items>(
   );
 }
 
-/** A namespace without a TaskQueue has no tasks, and an administrator sees many such. Undefined until the queues are known. */
+/**
+ * The selected namespaces that have a TaskQueue. The others have no tasks, and an administrator sees many of them.
+ * Undefined until the queues have loaded.
+ */
 export function useNamespacesWithQueues(): readonly string[] | undefined {
   const namespaces = useNamespaces();
   const { queues } = useCell(lists);
@@ -69,7 +74,7 @@ export function useNamespacesWithQueues(): readonly string[] | undefined {
   }, [namespaces, queues]);
 }
 
-/** Fails only if no namespace can be read. Otherwise a warning names each one that is missing. */
+/** Rejects only if no namespace can be read. Otherwise adds a warning for each one that failed. */
 async function readAll<Item>(
   namespaces: readonly string[],
   pathOf: (namespace: string) => string,
@@ -96,7 +101,7 @@ async function readAll<Item>(
   };
 }
 
-/** A list is missing only if its whole API is. */
+/** Explains a 404: a request for a list gets one only if the data API is not served at all. */
 function explained(error: unknown): Problem {
   const problem = asProblem(error);
   return problem.kind === 'Missing'

@@ -1,3 +1,5 @@
+// Sorts the dashboard's lists of task attempts, statistics and failure groups, and decides whether a release made a
+// task slower or faster.
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
 import type { TaskSummaryFields } from '#core/resources/queue-contents/task-summary.ts';
 import { timeOf } from '../text/time-words.ts';
@@ -6,7 +8,10 @@ type Attempt = Pick<TaskAttemptFields, 'state' | 'startTime' | 'endTime' | 'dueT
   readonly metadata: { readonly namespace: string };
 };
 
-/** As the data API orders one namespace: running tasks, the longest first; scheduled ones; ended ones, the newest first. */
+/**
+ * The data API's order within a namespace: running tasks, longest first; then scheduled tasks; then ended tasks, newest
+ * first.
+ */
 function compareAttempts(one: Attempt, other: Attempt): number {
   const [[group, atMs], [otherGroup, otherMs]] = [placeOf(one), placeOf(other)];
   return group - otherGroup || atMs - otherMs;
@@ -18,8 +23,8 @@ function placeOf({ state, startTime, endTime, dueTime }: Attempt): readonly [gro
 }
 
 /**
- * Merges the attempts of several namespaces. The list ends where the first namespace that has more was cut short, since
- * it would have holes from there on.
+ * Merges the attempts of several namespaces in order. The result stops at the earliest point where a namespace's list
+ * was truncated, because it would have gaps after that.
  */
 export function mergeAttempts<Each extends Attempt>(
   items: readonly Each[],
@@ -35,7 +40,10 @@ type Summary = Pick<
   'task' | 'ended' | 'failed' | 'lost' | 'runSeconds' | 'waitSeconds' | 'sinceRelease'
 >;
 
-/** Smaller changes are noise, above all for tasks of a few milliseconds. */
+/**
+ * A change of running time must reach both thresholds. Smaller ones are noise, especially for tasks of a few
+ * milliseconds.
+ */
 const [LEAST_RATIO, LEAST_SECONDS] = [1.2, 0.02];
 
 /** How the running time of a task changed with its newest release. Undefined if two releases cannot be compared. */
@@ -47,7 +55,7 @@ export function changeOf({ sinceRelease }: Pick<Summary, 'sinceRelease'>): 'slow
   return beforeSeconds >= LEAST_RATIO * afterSeconds ? 'faster' : 'same';
 }
 
-/** The orders of the statistics. The highest number comes first. */
+/** The sort orders of the Statistics page. Each is descending. */
 export const summaryOrders = {
   busiest: { words: 'Busiest', numberOf: ({ ended }) => ended },
   failing: { words: 'Most failures', numberOf: ({ failed, lost }) => failed + lost },
@@ -66,7 +74,7 @@ export function orderSummaries<Each extends Summary>(summaries: readonly Each[],
   return summaries.toSorted((one, other) => numberOf(other) - numberOf(one) || one.task.localeCompare(other.task));
 }
 
-/** Groups of failures, the last seen first. */
+/** Sorts failure groups, most recently seen first. */
 export function latestFirst<Each extends { readonly lastSeenTime: string }>(groups: readonly Each[]): readonly Each[] {
   return groups.toSorted((one, other) => Date.parse(other.lastSeenTime) - Date.parse(one.lastSeenTime));
 }

@@ -1,3 +1,5 @@
+// The Tasks section of the dashboard's overview page. It has three cards: what failed in the last 10 minutes, what is
+// running now, and what got slower with the last release.
 import type { ReactNode } from 'react';
 import { addressOf } from '../address/routes.ts';
 import type { Remote } from '../connection/use-remote.ts';
@@ -12,7 +14,7 @@ import { ReleaseChange, secondsWords } from './task-times.tsx';
 
 const SHOWN = 4;
 
-/** The three questions about tasks, each with the beginning of its answer. */
+/** Each card shows a count and its first few entries, and links to the full list. */
 export function TaskOverview() {
   const failures = useTaskList('taskfailures', { selector: 'since=10m', everyMs: 5_000 });
   const workers = useTaskList('taskworkers', { everyMs: 5_000 });
@@ -102,11 +104,11 @@ function Slower({ list }: ListOf<'tasksummaries'>) {
 
 interface AnswerProps {
   readonly title: string;
-  /** The page with the whole answer. */
+  /** The page with the full list. */
   readonly href: string;
   readonly list: Remote<TaskList<unknown>>;
   readonly count: number | undefined;
-  /** What is said if there are no lines. */
+  /** The text to show if there are no entries. */
   readonly none: string;
   readonly lines: readonly { task: string; href: string; detail: string; figure: ReactNode }[];
 }

@@ -1,7 +1,10 @@
+// Converts the filters of the dashboard's task pages into Kubernetes field selectors for the data API.
 import { selectorValue } from '#core/attempts/show/selector-value.ts';
 import type { Query } from '../address/routes.ts';
 
-/** The field selector for these conditions. Empty ones are left out. Each word of `q` has to occur somewhere. */
+/**
+ * Builds a field selector, and omits empty values. Each word of `q` becomes a `text=` term, so all of them must match.
+ */
 export function selectorOf({ q = '', ...fields }: Readonly<Record<string, string | undefined>>): string {
   const words = q.split(/\s+/).map((word) => ['text', word] as const);
   return [...Object.entries(fields), ...words]
@@ -9,7 +12,7 @@ export function selectorOf({ q = '', ...fields }: Readonly<Record<string, string
     .join();
 }
 
-/** The filters of the list of tasks that an address may have. */
+/** The field selector for the filters in the URL of the Tasks page. */
 export function attemptSelectorOf({ state, task, queue, pool, pod, since, until, q }: Query): string {
   return selectorOf({ state, task, queue, pool, pod, since: since === 'all' ? '' : since, until, q });
 }

@@ -1,3 +1,5 @@
+// Components and formatters for the timing of task attempts: running time, waiting time, rate, percentiles, and the
+// change since the last release.
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
 import type { TaskFigures, TaskSummaryFields } from '#core/resources/queue-contents/task-summary.ts';
 import { Took } from '../parts/took.tsx';
@@ -9,7 +11,7 @@ export function secondsWords(seconds: number | undefined): string {
   return seconds === undefined ? '–' : spanWords(seconds * 1_000);
 }
 
-/** How long an attempt ran. It counts on while the attempt runs. */
+/** How long an attempt ran. It counts up while the attempt is running. */
 export function RanFor({
   state,
   startTime,
@@ -18,7 +20,7 @@ export function RanFor({
   return state === 'Running' ? <Took from={startTime} to={undefined} /> : <span>{secondsWords(runSeconds)}</span>;
 }
 
-/** How long an attempt waited before it began. */
+/** How long an attempt waited before it started. An estimate is marked with `~`. */
 export function Waited({ waitSeconds, waitEstimated }: Pick<TaskAttemptFields, 'waitSeconds' | 'waitEstimated'>) {
   if (waitSeconds === undefined || waitEstimated !== true) return <span>{secondsWords(waitSeconds)}</span>;
   return (
@@ -28,14 +30,14 @@ export function Waited({ waitSeconds, waitEstimated }: Pick<TaskAttemptFields, '
   );
 }
 
-/** Attempts in a minute, or in an hour or a day if they are rare. */
+/** Formats a rate of attempts. Low rates are shown per hour or per day. */
 export function attemptRateWords(perMinute: number): string {
   if (perMinute === 0 || perMinute >= 1) return rateWords(perMinute / 60);
   const [count, unit] = perMinute * 60 >= 1 ? [perMinute * 60, 'h'] : [perMinute * 1_440, 'day'];
   return `${count.toLocaleString('en', { maximumSignificantDigits: 2 })}/${unit}`;
 }
 
-/** The median and the 95th percentile. Most waiting times are estimates. */
+/** The median and the 95th percentile. Waiting times are marked with `~`, because most of them are estimates. */
 export function Spread({ of, isWait = false }: { readonly of: TaskFigures['runSeconds']; readonly isWait?: boolean }) {
   if (of === undefined) return <span>–</span>;
   return (
@@ -46,7 +48,7 @@ export function Spread({ of, isWait = false }: { readonly of: TaskFigures['runSe
   );
 }
 
-/** What the newest release did to the running time of a task. */
+/** How much slower or faster a task runs since the newest release. */
 export function ReleaseChange({ sinceRelease }: Pick<TaskSummaryFields, 'sinceRelease'>) {
   if (sinceRelease === undefined) return <span className="faint">–</span>;
   const change = changeOf({ sinceRelease });

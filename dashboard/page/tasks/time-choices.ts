@@ -1,4 +1,6 @@
-/** The times that the pages of tasks offer, as the selector `since` takes them. */
+// The time ranges that the dashboard's pages of tasks, failures and statistics offer as filters, and their labels.
+
+/** The label of each range, keyed by its value for the `since` field selector. */
 export const sinceWords = {
   '10m': '10 minutes',
   '1h': '1 hour',
@@ -13,7 +15,7 @@ export function sinceChoices(...offered: readonly Since[]): readonly (readonly [
   return offered.map((since) => [since, sinceWords[since]]);
 }
 
-/** `in the last 10 minutes`. An address may also have a time that is not offered. */
+/** Describes a range, such as `in the last 10 minutes`. The URL may also contain a range that is not offered. */
 export function withinWords(since: string): string {
   if (since === 'all' || since === '') return 'as far as the record reaches';
   if (since === '1h') return 'in the last hour';

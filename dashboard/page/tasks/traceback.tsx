@@ -1,3 +1,5 @@
+// Renders the traceback of a failed task. The frames of the user's code come first, and the full traceback is collapsed
+// below them.
 import { addressOf } from '../address/routes.ts';
 import { Fold } from '../parts/fold.tsx';
 import { ownFramesOf } from '../text/own-frames.ts';
@@ -5,11 +7,11 @@ import { ownFramesOf } from '../text/own-frames.ts';
 interface TracebackProps {
   readonly namespace: string;
   readonly traceback?: string | undefined;
-  /** The id of the task that has this traceback, if that is not the one on the page. */
+  /** The id of the task that produced this traceback, if that is not the task on the page. */
   readonly of?: string | undefined;
 }
 
-/** A traceback from the workers' record. The record has it also if the task stores no result. */
+/** A traceback from the workers' attempt events. It is available even if the task stores no result. */
 export function Traceback({ namespace, traceback, of }: TracebackProps) {
   if (traceback === undefined) return null;
   return (
@@ -25,7 +27,7 @@ export function Traceback({ namespace, traceback, of }: TracebackProps) {
   );
 }
 
-/** The user's frames, and below them the whole text. */
+/** Shows the user's frames. If library frames were removed, the full text follows in a collapsed section. */
 export function TracebackText({ text }: { readonly text: string }) {
   const own = ownFramesOf(text);
   const more = own.hidden === 1 ? '1 more frame' : `${own.hidden} more frames`;

@@ -2,7 +2,10 @@ import { useEffect, useRef, useState } from 'react';
 
 const HOLD_MS = 5_000;
 
-/** Tells when somebody is using a list, so that its rows do not move away under the pointer. */
+/**
+ * Reports whether the user has pointed at, scrolled or typed in a list in the last few seconds. Pages pause their
+ * polling meanwhile, so that rows do not move under the pointer.
+ */
 export function useHold() {
   const [isHeld, setHeld] = useState(false);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);

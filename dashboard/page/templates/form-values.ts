@@ -1,14 +1,16 @@
+// The logic of the form that runs a WorkflowTemplate: the text of each parameter's field, its validation, and the
+// equivalent `kubectl arpeggio submit` command.
 import { problemOfValue, textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
 
-/** The text of each field that the user has changed. */
+/** The text of each field that the user has edited, by parameter name. */
 export type Typed = ReadonlyMap<string, string>;
 
-/** What a field shows. A field that the user has not changed follows the default. */
+/** The text of a field. A field that the user has not edited shows the default. */
 export function shownText({ name, default: standard }: Parameter, typed: Typed): string {
   return typed.get(name) ?? (standard === undefined ? '' : textOfValue(standard));
 }
 
-/** The parameters whose field differs from their default. */
+/** The parameters whose field differs from the default. */
 export function givenAmong(parameters: readonly Parameter[], typed: Typed): readonly Parameter[] {
   return parameters.filter((each) => shownText(each, typed) !== shownText(each, new Map()));
 }
@@ -22,7 +24,7 @@ export function problemOfField(parameter: Parameter, typed: Typed): string | und
   return problemOfValue(parameter, value);
 }
 
-/** The command that starts the same run. */
+/** The shell command that starts the same run. */
 export function submitCommand(
   { name, namespace }: { readonly name: string; readonly namespace: string },
   given: readonly Parameter[],

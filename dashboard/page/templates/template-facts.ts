@@ -1,7 +1,11 @@
+// Reads the parameters, the state and the validation error of a WorkflowTemplate, for the dashboard's template pages.
 import type { Parameter } from '#core/resources/templates/parameters.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 
-/** The API server has checked their shape. It keeps keys that were left empty as null. */
+/**
+ * The API server has validated the shape of the parameters. It stores fields that were left empty as null, so those are
+ * removed here.
+ */
 export function parametersOf({ spec }: WorkflowTemplate): readonly Parameter[] {
   const { parameters } = spec as { readonly parameters?: readonly object[] | null };
   return (parameters ?? []).map(
@@ -9,7 +13,7 @@ export function parametersOf({ spec }: WorkflowTemplate): readonly Parameter[] {
   );
 }
 
-/** The state of the template as it is now. `Pending` until the operator has checked it. */
+/** The state of the template's current generation. It is `Pending` until the operator has validated that generation. */
 export function stateOf(template: WorkflowTemplate): string {
   const { status } = readyOf(template) ?? {};
   return status === undefined ? 'Pending' : status === 'True' ? 'Ready' : 'Invalid';

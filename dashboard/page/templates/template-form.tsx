@@ -1,3 +1,5 @@
+// The form that runs a WorkflowTemplate. It has a field for each parameter, validates them, creates a Workflow, and
+// navigates to that Workflow's page.
 import { useId, useState, type SyntheticEvent } from 'react';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
@@ -10,7 +12,6 @@ import { CopyCommand } from '../parts/copy-command.tsx';
 import { givenAmong, problemOfField, shownText, submitCommand, type Typed } from './form-values.ts';
 import { parametersOf } from './template-facts.ts';
 
-/** Asks for the values of a template, creates the Workflow, and opens its page. */
 export function TemplateForm({ template }: { readonly template: WorkflowTemplate }) {
   const parameters = parametersOf(template);
   const [typed, setTyped] = useState<Typed>(new Map());
@@ -112,7 +113,7 @@ function Control({ parameter, control }: { readonly parameter: Parameter; readon
         ))}
       </select>
     );
-  // An input would drop the line breaks of a default.
+  // Use a textarea for a multi-line default, because an input would drop its line breaks.
   const isLong = type === 'array' || type === 'object' || (typeof standard === 'string' && standard.includes('\n'));
   return isLong ? <textarea rows={3} spellCheck={false} {...control} /> : <input autoComplete="off" {...control} />;
 }

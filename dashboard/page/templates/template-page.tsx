@@ -1,3 +1,5 @@
+// The dashboard page for one WorkflowTemplate. It shows the form that runs the template, or the validation error if the
+// template is invalid.
 import { parseJson } from '#core/base/json-text.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { addressOf, type PlaceOf } from '../address/routes.ts';
@@ -10,7 +12,6 @@ import { TemplateForm } from './template-form.tsx';
 
 const REFRESH_MS = 5_000;
 
-/** One WorkflowTemplate, and the form that runs it. */
 export function TemplatePage({ place }: { readonly place: PlaceOf<'template'> }) {
   const { namespace, name } = place.parameters;
   const path = arpeggioPath('workflowtemplates', namespace, name);
@@ -33,7 +34,7 @@ export function TemplatePage({ place }: { readonly place: PlaceOf<'template'> })
   );
 }
 
-/** Keeps the digits of large integers among defaults and choices. */
+/** Parses the template losslessly, so that large integers in defaults and enums keep their digits. */
 async function readTemplate(path: string, signal: AbortSignal): Promise<WorkflowTemplate> {
   return parseJson(await (await request(path, { signal })).text()) as WorkflowTemplate;
 }

@@ -1,3 +1,4 @@
+// The dashboard's Templates page: a searchable list of WorkflowTemplates, each with a link to the form that runs it.
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { addressOf, type Place } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
@@ -15,7 +16,6 @@ const MOST = 500;
 const REFRESH_MS = 15_000;
 const listing = 'kubectl get awft -A';
 
-/** Every WorkflowTemplate, each with a link to its form. */
 export function TemplatesPage({ place }: { readonly place: Place }) {
   const namespaces = useNamespaces();
   const { q = '' } = place.query;

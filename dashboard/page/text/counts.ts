@@ -1,10 +1,12 @@
-/** How far a run or a part of it is, in tasks. */
+// Formats progress, counts and rates for display in the dashboard.
+
+/** The progress of a run or of one of its elements, in tasks. */
 export interface Counts {
   readonly done: number;
   readonly total: number;
   readonly running: number;
   readonly failed: number;
-  /** Among those that are done. Absent if it is not known. */
+  /** Included in `done`. Absent if unknown. */
   readonly cancelled?: number;
 }
 
@@ -17,12 +19,12 @@ export function progressWords({ done, total, running, failed }: Counts): string 
   ].join(', ');
 }
 
-/** A number, or a dash for one that is not known. That is never 0. */
+/** Formats a count. An unknown count is shown as a dash, never as 0. */
 export function countWords(count: number | undefined): string {
   return count === undefined ? '–' : count.toLocaleString('en');
 }
 
-/** Tasks in a second, or in a minute if they are few. */
+/** Formats a rate per second, or per minute if it is below one per second. */
 export function rateWords(perSecond: number | undefined): string {
   if (perSecond === undefined) return '–';
   if (perSecond === 0) return '0';

@@ -1,6 +1,8 @@
+// Texts for the dashboard's section with a task's result or traceback: its title, and the explanation for users who may
+// not read results.
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 
-/** The docs have the same sentences. */
+/** Explains what the `view` role may see. The manual contains the same sentences. */
 export const whatViewSees =
   'Stored results and tracebacks need the role edit. The role view sees the spec of a Workflow with its arguments, the small result and the errors in its status, and the logs of pods, where Celery also writes results.';
 
@@ -13,14 +15,16 @@ const toCome: ReadonlySet<string | undefined> = new Set([
   'Retrying',
 ]);
 
-/** Whether the end of a task in this state is still to come. */
+/** Whether a task in this state has not ended yet. */
 export function isToCome(state: string | undefined): boolean {
   return toCome.has(state);
 }
 
 const failed: ReadonlySet<string | undefined> = new Set(['Failed', 'Lost', 'Continued', 'Retried', 'Rejected']);
 
-/** The title above what the result store has of a task. Until that is read, the state of the task decides. */
+/**
+ * The title of the section with a task's stored result. Until the result has loaded, the task's state determines it.
+ */
 export function outcomeTitle(
   stored: Pick<TaskResultFields, 'traceback' | 'error'> | undefined,
   state: string | undefined,

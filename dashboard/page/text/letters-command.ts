@@ -1,3 +1,4 @@
+// Builds the `kubectl arpeggio dead` command that is equivalent to a bulk action on dead letters in the dashboard.
 import type { DeadLetterFields } from '#core/resources/queue-contents/dead-letter.ts';
 import { shellWord } from '#core/why/commands.ts';
 
@@ -8,8 +9,8 @@ type Letter = Pick<DeadLetterFields, 'queue' | 'task' | 'reason'> & {
 const options = ['queue', 'task', 'reason'] as const;
 
 /**
- * The command that sends or drops the chosen dead letters. It names what they share, unless that would also choose
- * another of the `known` ones.
+ * The command that resends or drops the selected dead letters. It selects them by the queue, task and reason that they
+ * have in common. If that would also match another of the `known` dead letters, it lists their names instead.
  */
 export function lettersCommand(
   verb: 'send' | 'drop',

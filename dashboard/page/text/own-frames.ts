@@ -1,22 +1,28 @@
-/** A traceback without the frames that are not the user's. */
+// Removes the stack frames of libraries, runtimes and the worker from a Python or Node.js traceback, so that the
+// dashboard can show the user's code first.
+
+/** A traceback that has only the frames of the user's code. */
 export interface OwnFrames {
   readonly text: string;
-  /** How many frames were left out. */
+  /** How many frames were removed. */
   readonly hidden: number;
 }
 
-/** A frame with its lines of source, or another line. */
+/** A frame with its source lines, or any other line of the traceback. */
 interface Part {
-  /** Undefined if it is no frame. */
+  /** Undefined if this is not a frame. */
   readonly file: string | undefined;
   readonly lines: string[];
 }
 
-/** In a group of exceptions, Python puts bars before each line. */
+/** In an exception group, Python prefixes each line with bars. */
 const pythonFrame = /^([ |]*)File "([^"]*)", line \d/;
 const nodeFrame = /^\s+at (?:.*? \((.*)\)(?: \{)?|(?:async )?(\S*:\d+:\d+)(?: \{)?)$/;
 
-/** The runtimes, Celery and Arpeggio's workers, in their images and in a clone. In a pod, the launcher's paths are relative. */
+/**
+ * The paths of the runtimes, Celery and Arpeggio's workers, both in their images and in a checkout. In a pod, the
+ * launcher's paths are relative.
+ */
 const ofWorker = [
   /^(node:|<|index \d|native$)/,
   /(^|\/)(worker-image|arpeggio_launcher|arpeggio_celery)\//,
@@ -28,8 +34,8 @@ const ofWorker = [
 const ofPackages = /\/(node_modules|site-packages|dist-packages)\//;
 
 /**
- * Leaves out the frames of libraries, in Python's and in Node's form. All other lines stay in their order. An app that
- * is itself installed as a package keeps the frames of all packages, and a text without a frame of the user stays whole.
+ * Removes library frames, and keeps all other lines in order. If the app itself is installed as a package, the frames
+ * of all packages are kept. A traceback without any user frame is returned unchanged.
  */
 export function ownFramesOf(traceback: string): OwnFrames {
   const parts = partsOf(traceback);

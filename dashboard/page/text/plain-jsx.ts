@@ -1,12 +1,10 @@
+// The dashboard's JSX runtime, which `scripts/page-bundle.ts` substitutes for React's. Names, errors and logs are
+// untrusted, and a single Unicode control character can reverse the rest of a line. So all rendered text is sanitised
+// by `plainText`, while the data itself stays unchanged.
 import type { ElementType, Key, ReactElement } from 'react';
 import * as runtime from 'react/jsx-runtime';
 import { plainText } from '#core/base/plain-text.ts';
 
-/*
- * The page is built with this file as its JSX runtime (`scripts/page-bundle.ts`). Names, errors and logs come from
- * anybody, and one character can reverse the rest of a line. So every text passes `plainText` on its way to the screen,
- * while the data stays as it is.
- */
 
 export const { Fragment } = runtime;
 

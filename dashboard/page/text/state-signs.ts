@@ -1,7 +1,9 @@
-/** What a state means for a reader: whether it needs him, goes on by itself, or is over. */
+// Maps each state of a run, task, queue, pool or pod to the icon, colour and label that the dashboard shows for it.
+
+/** The colour class of a state. It shows whether the object needs attention, is progressing, or has ended. */
 export type Tone = 'good' | 'bad' | 'busy' | 'held' | 'quiet';
 
-/** Every state has a shape, a word and a colour. The shapes are drawn in parts/state-mark.tsx. */
+/** The icon of a state. The icons are drawn in `parts/state-mark.tsx`. */
 export type Shape = 'check' | 'cross' | 'ring' | 'disc' | 'square' | 'dash' | 'clock' | 'pause' | 'turn' | 'alert';
 
 export interface StateSign {
@@ -60,14 +62,20 @@ const signs: Readonly<Record<string, StateSign>> = {
   Pending: sign('ring', 'quiet', 'Pending'),
 };
 
-/** A state that is not in the table is the reason why something waits for a person, such as `NoQueue`. */
+/**
+ * The style of a state. An unlisted state is the reason why something needs intervention, such as `NoQueue`, so it gets
+ * an alert icon.
+ */
 export function signOf(state: string): StateSign {
   return Object.hasOwn(signs, state) && signs[state] !== undefined
     ? signs[state]
     : sign('alert', 'held', spaced(state));
 }
 
-/** A run that is held up has the state Running, which would tell the reader that all is well. */
+/**
+ * The state to display. A blocked run has the state `Running`, which would suggest that all is well, so it is shown as
+ * `HeldUp`.
+ */
 export function shownState({
   state,
   isHeldUp = false,
@@ -78,7 +86,7 @@ export function shownState({
   return isHeldUp && state === 'Running' ? 'HeldUp' : state;
 }
 
-/** `ConnectionNotReady` as `Connection not ready`. */
+/** Converts `ConnectionNotReady` to `Connection not ready`. */
 export function spaced(word: string): string {
   const words = word.replaceAll(/([a-z0-9])([A-Z])/g, '$1 $2').toLowerCase();
   return words.charAt(0).toUpperCase() + words.slice(1);

@@ -1,12 +1,13 @@
+// Builds the kubectl commands that print a task's result and log, for users to copy from the dashboard. Task ids are
+// shell-quoted, because a Celery client can choose any text as an id.
 import { shellWord } from '#core/why/commands.ts';
 
-/* A Celery client may give a task any text as its id, and people paste these commands into a shell. */
 
 export function resultCommand(namespace: string, taskId: string): string {
   return `kubectl get taskresult ${shellWord(taskId)} -n ${namespace} -o yaml`;
 }
 
-/** Without a pod, it reads the logs of all pools. */
+/** Without a pod, the command searches the logs of all pools. */
 export function logCommand(namespace: string, taskId: string, pod?: string): string {
   const logs =
     pod === undefined

@@ -1,9 +1,11 @@
+// Formats durations and relative times for the dashboard, and parses timestamps.
+
 const SECOND = 1_000;
 const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-/** A time span as people say it: `420 ms`, `12 s`, `3 min 12 s`, `2 h 5 min`, `3 d 4 h`. */
+/** Formats a duration: `420 ms`, `12 s`, `3 min 12 s`, `2 h 5 min`, `3 d 4 h`. */
 export function spanWords(ms: number): string {
   if (!Number.isFinite(ms)) return '';
   const span = Math.max(0, ms);
@@ -22,14 +24,14 @@ function pair(span: number, [large, largeWord]: Unit, [small, smallWord]: Unit):
   return `${Math.floor(span / large)} ${largeWord}${rest === 0 ? '' : ` ${rest} ${smallWord}`}`;
 }
 
-/** How long ago something was, in its largest unit: `12 s ago`, `3 min ago`. */
+/** Formats how long ago something was, in its largest unit: `12 s ago`, `3 min ago`. */
 export function agoWords(ms: number): string {
   const span = Math.max(0, ms);
   if (span < 2 * SECOND) return 'just now';
   return `${largestUnit(span)} ago`;
 }
 
-/** When something will be: `in 4 min`. A time that has passed is `any moment`. */
+/** Formats the time until something happens: `in 4 min`. A time that has passed is `any moment`. */
 export function inWords(ms: number): string {
   return ms <= SECOND ? 'any moment' : `in ${largestUnit(ms)}`;
 }
@@ -41,7 +43,7 @@ function largestUnit(span: number): string {
   return `${Math.floor(span / DAY)} d`;
 }
 
-/** Milliseconds since 1970, or undefined for a time that is absent or unreadable. */
+/** Parses a timestamp into epoch milliseconds. Undefined if it is absent or invalid. */
 export function timeOf(text: string | null | undefined): number | undefined {
   if (text === undefined || text === null || text === '') return undefined;
   const ms = Date.parse(text);

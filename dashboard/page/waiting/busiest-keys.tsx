@@ -1,3 +1,5 @@
+// The section of a keyed queue's page that lists the keys with the most tasks, with their waiting, running and merged
+// counts.
 import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { BusyKey } from '#core/resources/queue-contents/parked.ts';
@@ -9,7 +11,7 @@ import { useRemote } from '../connection/use-remote.ts';
 
 const REFRESH_MS = 10_000;
 
-/** The keys with the most tasks, for a queue with `perKey`. */
+/** Renders nothing for a queue without `perKey`. */
 export function BusiestKeys({ namespace, name, seen }: QueueRow) {
   const path = seen.spec.perKey?.key;
   const { value, problem } = useRemote(path && `${namespace}/${name}`, (signal) => readKeys(namespace, name, signal), {
@@ -74,7 +76,10 @@ function KeyTable({ keys }: { readonly keys: readonly BusyKey[] }) {
   );
 }
 
-/** Whoever may not see arguments gets the Backlog, which counts the keys without their names. */
+/**
+ * Keys are task arguments. For a user who may not see those, falls back to the Backlog, which has the counts without
+ * the keys.
+ */
 async function readKeys(namespace: string, name: string, signal: AbortSignal): Promise<BacklogFields> {
   return readJson<BacklogFields>(dataPath('keybacklogs', namespace, name), signal).catch((error: unknown) => {
     if (asProblem(error).kind !== 'Denied') throw error;

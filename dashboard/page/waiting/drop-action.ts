@@ -1,3 +1,5 @@
+// The dashboard action that drops waiting tasks from a queue through the data API. Dropped tasks never run, and end as
+// REVOKED.
 import { numberText } from '#core/queue-contents/waiting/waiting-words.ts';
 import { shellWord } from '#core/why/commands.ts';
 import type { Action } from '../actions/action.ts';
@@ -9,13 +11,13 @@ export interface Dropped {
   readonly namespace: string;
   readonly queue: string;
   readonly task: string;
-  /** Absent for all tasks of the name. */
+  /** If absent, all tasks with this name are dropped. */
   readonly taskId?: string;
 }
 
 const TASKS_A_CALL = 2_000;
 
-/** Drops one waiting task, or all of a name in a queue. `done` hears how many that were. */
+/** Drops one waiting task, or all tasks with a name in a queue. `done` receives the number of dropped tasks. */
 export function dropAction({ namespace, queue, task, taskId }: Dropped, done: (count: number) => void): Action {
   const isOne = taskId !== undefined;
   const which = isOne ? shellWord(taskId) : `--task ${shellWord(task)}`;
@@ -26,7 +28,7 @@ export function dropAction({ namespace, queue, task, taskId }: Dropped, done: (c
     isDangerous: true,
     command: `kubectl arpeggio tasks drop ${which} --queue ${queue} -n ${namespace}`,
     run: async (report) => {
-      // An empty condition would be left out, and the rest chooses too much.
+      // An empty value would be omitted from the selector, which would then match too many tasks.
       if ((taskId ?? task) === '') throw new Problem('Refused', 'The message says no name or id to choose it by.');
       const query = { namespace, selector: selectorOf({ queue, task, taskId }), limit: TASKS_A_CALL };
       const warnings = new Set<string>();

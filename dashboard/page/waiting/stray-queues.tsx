@@ -1,3 +1,5 @@
+// The section of the dashboard's overview that warns about stray queues: queues in the broker that have waiting tasks
+// but no TaskQueue.
 import { warningsIn } from '#core/base/http-warnings.ts';
 import { strayLabel, type Backlog } from '#core/queue-contents/show-backlog.ts';
 import { whyStray } from '#core/why/why-stray.ts';
@@ -8,11 +10,11 @@ import { WhyLines } from '../parts/why-lines.tsx';
 import { useNamespacesWithQueues } from '../tasks/task-lists.ts';
 import type { Why } from '#core/why/why.ts';
 
-/** Each reading goes through the keys of Redis. */
+/** The interval is long, because each request scans the keys of Redis. */
 const RENEW_MS = 300_000;
 const MOST = 10;
 
-/** Notes on the queues in which tasks wait and that have no TaskQueue. Nothing if there are none. */
+/** Renders nothing if there are no warnings. */
 export function StrayQueues() {
   const namespaces = useNamespacesWithQueues();
   const { value: notes = [] } = useRemote(

@@ -1,3 +1,5 @@
+// Searches the queues for waiting tasks that match a page's filter, and shows the first few with their position and
+// buttons to drop them.
 import { useContext, useState } from 'react';
 import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { placeText } from '#core/queue-contents/waiting/waiting-words.ts';
@@ -20,7 +22,7 @@ interface Matches {
   readonly warnings: readonly string[];
 }
 
-/** The waiting tasks that the search of a page asks for. Nothing if it names no task, or asks only for tasks that have begun. */
+/** Renders nothing if the filter has no text, task name or id, or if it can match only tasks that have started. */
 export function WaitingMatches({ query }: { readonly query: Query }) {
   const { q = '', id: taskId, task, queue, state, pool, pod, until } = query;
   const isAsked = [q.trim(), taskId, task].some(Boolean) && ![state, pool, pod, until].some(Boolean);
@@ -32,7 +34,7 @@ function Search({ selector }: { readonly selector: string }) {
   const namespaces = useNamespacesWithQueues();
   const [said, setSaid] = useState<string>();
   const [round, setRound] = useState(0);
-  // A search reads whole queues, so it is repeated only on request.
+  // A search reads entire queues, so it is repeated only when the user asks for it.
   const { value } = useRemote(namespaces && `${round} ${namespaces.join(' ')}`, (signal) =>
     searchAll(namespaces ?? [], selector, signal),
   );

@@ -1,3 +1,4 @@
+// The section of a queue's page that counts its waiting tasks by task name, with a button to drop all tasks of a name.
 import { useState } from 'react';
 import { numberText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
@@ -11,7 +12,6 @@ import { dropAction, droppedWords } from './drop-action.ts';
 
 const REFRESH_MS = 15_000;
 
-/** What waits in a queue, by the name of the task. */
 export function WaitingNames({ namespace, name: queue }: QueueRow) {
   const path = dataPath('backlogs', namespace, queue);
   const mayDrop = useMayChange('waitingTasks', namespace);

@@ -1,10 +1,12 @@
+// Pages through the data API's list of waiting tasks (`queuedtasks`): with GET to search for tasks, or with DELETE to
+// drop them.
 import { warningsIn } from '#core/base/http-warnings.ts';
 import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { dataPath, request } from '../connection/request.ts';
 
 export interface WaitingPage {
   readonly items: readonly QueuedTask[];
-  /** What was not looked at, in sentences. */
+  /** Messages that say what could not be searched. */
   readonly warnings: readonly string[];
   readonly isLast: boolean;
 }
@@ -15,7 +17,10 @@ export interface WaitingQuery {
   readonly limit: number;
 }
 
-/** The pages of a search, or of a drop. A page may be empty. Throws a Problem if nothing was found and not all was seen. */
+/**
+ * Yields each page of results. A page may be empty. Throws a Problem if a request fails, which includes a search that
+ * found nothing and was incomplete.
+ */
 export async function* waitingPages(
   { namespace, selector, limit }: WaitingQuery,
   init: RequestInit,

@@ -1,3 +1,5 @@
+// Loads CanvasRuns (runs without a Workflow object) from the data API, so that the dashboard can list and show them
+// together with Workflows.
 import { useMemo } from 'react';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
@@ -12,25 +14,28 @@ import { useRemote } from '../connection/use-remote.ts';
 import { useSettled } from '../connection/use-settled.ts';
 import { canvasRunSelectors, namespacesWithCanvasRuns, withCanvasRuns } from '../rows/canvas-run-rows.ts';
 
-/** Of each namespace, so many live runs, failures and successes are read. A search finds the others. */
+/**
+ * Maximum number of live runs, of failed runs and of succeeded runs that are read from each namespace. A search finds
+ * the others.
+ */
 export const MOST_CANVAS_RUNS = 200;
 const REFRESH_MS = 3_000;
 
 interface CanvasRunRows {
   readonly rows: readonly WorkflowRow[];
   readonly hasMore: boolean;
-  /** Why those of a namespace cannot be read. */
+  /** Why the CanvasRuns of a namespace could not be read. */
   readonly problem: Problem | undefined;
 }
 
 export interface RunRows extends Omit<CanvasRunRows, 'rows'> {
-  /** Undefined while the Workflows are not known. */
+  /** Undefined until the Workflows have loaded. */
   readonly rows: readonly WorkflowRow[] | undefined;
 }
 
 /**
- * The rows of all Workflows, and of the newest runs without one. Those change too often for a stream, so the page reads
- * them every few seconds, with the caller's own token.
+ * The rows of all Workflows and of the newest CanvasRuns. CanvasRuns change too often to be streamed, so the page polls
+ * them every few seconds with the user's own token.
  */
 export function useRunRows(words: string): RunRows {
   const { workflows, queues } = useCell(lists);
@@ -49,12 +54,12 @@ async function readRows(
 ): Promise<CanvasRunRows> {
   const answers = await askEach(namespaces, async (namespace) => {
     const pages = [];
-    // Live runs first: one that ends in between is then read twice rather than never.
+    // Live runs are read first, so that a run that ends between the requests is read twice instead of being missed.
     for (const fieldSelector of selectors) {
       const query = new URLSearchParams({ fieldSelector, limit: String(MOST_CANVAS_RUNS) });
       const path = `${dataPath('canvasruns', namespace)}?${query.toString()}`;
       let page = await readPage<ListedRun>(path, signal);
-      // The data API ends a page after a while, even if it has found nothing yet.
+      // The data API ends a page after a time limit, even if it has found nothing yet.
       while (page.items.length === 0 && page.next !== '')
         page = await readPage(`${path}&continue=${encodeURIComponent(page.next)}`, signal);
       pages.push(page);
@@ -69,13 +74,16 @@ async function readRows(
 
 type ListedRun = Workflow & { readonly taskId: string; readonly queue: string };
 
-/** The filter finds a run by the id that its client holds, which is part of the name only if it is a UUID. */
+/**
+ * Adds the task id and queue as labels, so that the filter finds a run by its client id. That id is part of the name
+ * only if it is a UUID.
+ */
 function rowOf(run: ListedRun): WorkflowRow {
   const row = workflowRow(run);
   return { ...row, labels: [...row.labels, `id=${run.taskId}`, `queue=${run.queue}`] };
 }
 
-/** A Workflow, or the run in Redis that has this name. */
+/** Reads the Workflow or CanvasRun with this name. */
 export async function readRun(
   namespace: string,
   name: string,
@@ -89,7 +97,7 @@ export async function readRun(
   try {
     return await readInRedis();
   } catch (error) {
-    // A run leaves the data API only after its Workflow exists.
+    // A promoted CanvasRun disappears from the data API only after its Workflow exists, so try that next.
     return readWorkflow().catch((other: unknown) => {
       const isUnknown = asProblem(other).kind === 'Missing' && asProblem(error).kind !== 'Missing';
       throw isUnknown ? error : other;

@@ -1,3 +1,5 @@
+// Polls the data API for the tasks of Workflows that are running now, so that the Workers page can link each pod to its
+// Workflow.
 import { useMemo } from 'react';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import { readEvery } from '../connection/every-namespace.ts';
@@ -9,7 +11,7 @@ export type CurrentTask = Pick<WorkflowTaskFields, 'workflow' | 'task' | 'taskId
 const REFRESH_MS = 5_000;
 const MOST = 500;
 
-/** The tasks of Workflows that run now, by `namespace/pod`. Namespaces whose tasks the caller may not see are left out. */
+/** The running tasks, keyed by `namespace/pod`. Namespaces whose tasks the user may not see are omitted. */
 export function useCurrentTasks(namespaces: readonly string[]): ReadonlyMap<string, readonly CurrentTask[]> {
   const key = namespaces.length === 0 ? undefined : namespaces.join(' ');
   const { value } = useRemote(key, (signal) => readEvery(namespaces, (name) => runningIn(name, signal)), {

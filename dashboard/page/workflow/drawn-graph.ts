@@ -1,7 +1,10 @@
 import { graphOf, type GraphElement } from '#core/canvas/graph-element.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 
-/** The API server checks only the upper levels of a spec, so an invalid one may have any shape. It has no graph. */
+/**
+ * Builds the graph of a Workflow's spec for display, or returns undefined if the spec is malformed. The API server
+ * validates only the top levels of a spec, so an invalid one can have any shape.
+ */
 export function drawnGraph(spec: unknown): GraphElement | undefined {
   try {
     return graphOf(spec as WorkflowSpec);

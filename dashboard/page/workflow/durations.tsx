@@ -1,3 +1,5 @@
+// Compares the duration of each step of an ended run with earlier successful runs. This is the Durations tab of a
+// Workflow, and a section of a past run's page.
 import { usualTimeOf } from '#core/history/usual-steps.ts';
 import type { PastStep } from '#core/resources/queue-contents/past-workflow.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
@@ -8,7 +10,7 @@ import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { spanWords } from '../text/time-words.ts';
 import { readEarlierRuns, type PastRun } from './past-runs.ts';
 
-/** The durations of a Workflow. They come from the history, which has a run from its end on. */
+/** The Durations tab. Its data comes from the run history, which has a run only once it has ended. */
 export function DurationsView({ workflow }: { readonly workflow: Workflow }) {
   const { metadata, status } = workflow;
   const path = dataPath('pastworkflows', metadata.namespace, `${metadata.name}:${runUidOf(workflow)}`);
@@ -26,7 +28,7 @@ export function DurationsView({ workflow }: { readonly workflow: Workflow }) {
   return <ProblemNotice problem={problem} retry={reload} />;
 }
 
-/** How long each step of a run took, beside what is usual for it. */
+/** The table of each step's duration, next to its typical, shortest and longest duration in earlier runs. */
 export function Durations({ run }: { readonly run: PastRun }) {
   const { metadata, finishedAt, steps = [] } = run;
   const key = steps.length === 0 ? undefined : `earlier ${metadata.uid} ${finishedAt}`;
@@ -69,7 +71,7 @@ function basisWords(count: number | undefined): string {
 interface StepRowProps {
   readonly step: PastStep;
   readonly earlier: readonly PastRun[];
-  /** Of the longest step of this run. */
+  /** The step's duration as a fraction of the longest step of this run. */
   readonly share: number;
 }
 

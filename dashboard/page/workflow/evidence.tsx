@@ -1,3 +1,5 @@
+// Shows the output of a task attempt in two collapsible sections: its stored result or traceback, and its part of the
+// worker's log.
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import { useEffect, useState } from 'react';
 import type { Problem } from '../connection/problem.ts';
@@ -12,15 +14,15 @@ import { LogPanel, type LoggedAttempt } from './log-panel.tsx';
 
 interface EvidenceProps extends LoggedAttempt {
   readonly taskId?: string | undefined;
-  /** Whether everything is open from the beginning. */
+  /** Whether the sections start expanded. */
   readonly isOpen?: boolean;
-  /** Whether the result stays folded nevertheless, since the page already shows the traceback. */
+  /** Whether the page already shows the traceback. The result section then starts collapsed, even with `isOpen`. */
   readonly hasTraceback?: boolean;
 }
 
 const REFRESH_MS = 5_000;
 
-/** What an attempt left behind: its traceback or result, and its part of the log. */
+/** Each section loads its data when it is first expanded. */
 export function Evidence({ taskId, isOpen = false, hasTraceback = false, ...attempt }: EvidenceProps) {
   const [stored, setStored] = useState<TaskResultFields>();
   if (taskId === undefined) return <p className="faint">It was never sent to a worker.</p>;
@@ -42,7 +44,7 @@ interface TaskRef extends Pick<LoggedAttempt, 'namespace' | 'state'> {
 }
 
 interface OutcomeProps extends TaskRef {
-  /** Whether a traceback is shown with all its frames at once. */
+  /** Whether to show a traceback with all its frames, including those of libraries. */
   readonly isWhole: boolean;
   readonly onRead: (stored: TaskResultFields | undefined) => void;
 }
@@ -57,7 +59,7 @@ function Outcome({ isWhole, onRead, ...task }: OutcomeProps) {
   useEffect(() => onRead(value), [onRead, value]);
   if (isLoading) return <p className="faint">Reading its result…</p>;
   if (value === undefined) return <NoResult {...task} problem={problem} />;
-  // A task that has started stores the name of its worker in the place of a result.
+  // A task that has started stores the name of its worker instead of a result.
   if (value.state === 'STARTED') return <p className="faint">It has not ended, so it has no result yet.</p>;
   return <Stored value={value} isWhole={isWhole} />;
 }

@@ -1,7 +1,10 @@
 import { useNow } from '../connection/use-now.ts';
 import { inWords, timeOf } from '../text/time-words.ts';
 
-/** When a run will probably end. A time that has passed is no estimate any more. */
+/**
+ * Shows the estimated time until a run ends. Once that time has passed, it says that the run is taking longer than
+ * usual.
+ */
 export function ExpectedEnd({ time }: { readonly time: string }) {
   const leftMs = (timeOf(time) ?? 0) - useNow();
   if (leftMs <= 0) return <span>takes longer than usual</span>;

@@ -1,3 +1,4 @@
+// The section of a run's page that lists its failed tasks, each with its error, traceback and log.
 import type { StepFailure, StepStatus } from '#core/resources/workflow-status.ts';
 import { Fold } from '../parts/fold.tsx';
 import { StateMark } from '../parts/state-mark.tsx';
@@ -8,16 +9,19 @@ import type { LoggedAttempt } from './log-panel.tsx';
 interface FailuresProps {
   readonly namespace: string;
   readonly failures: readonly StepFailure[];
-  /** How many tasks failed. Status lists only the first ones. */
+  /** How many tasks failed. The Workflow's status lists only the first ones. */
   readonly count: number;
-  /** They tell the queues of the tasks. */
+  /** The steps from status, which give the queue of each failed task. */
   readonly steps?: readonly StepStatus[] | undefined;
-  /** The failures must leave the view of the run on the screen: the reader has chosen one, or they were all allowed. */
+  /**
+   * Collapses even a single failure, so that the tabs below stay on screen. Set when the user has selected a tab, or
+   * when all failures were tolerated.
+   */
   readonly isBrief?: boolean;
   readonly about: LoggedAttempt['about'];
 }
 
-/** Which tasks failed and with what message. A single one shows its traceback and log at once, and several get a line each. */
+/** A single failure is expanded immediately. Several get one collapsible line each. */
 export function Failures({ namespace, failures, count, steps = [], isBrief = false, about }: FailuresProps) {
   if (failures.length === 0) return null;
   const more = count - failures.length;
@@ -62,7 +66,7 @@ function withoutPath(message: string, path: string): string {
   return message.startsWith(`${path}: `) ? message.slice(path.length + 2) : message;
 }
 
-/** A batch or a chunk fails with all its items: `4–7`. */
+/** The range of failed items, such as `4–7`. A batch or chunk fails with all its items. */
 function failedItems({ item, items = 1, itemPath }: StepFailure): string | undefined {
   if (item === undefined || items < 2) return itemText(item, itemPath);
   return `${itemText(item, itemPath)}–${itemText(item + items - 1, itemPath?.with(-1, item + items - 1))}`;

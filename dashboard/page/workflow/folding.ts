@@ -1,9 +1,11 @@
+// How the graph of a run shows large groups: when a group is collapsed, and the order and page size of its members once
+// it is expanded. Also finds a graph element by its path.
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 import type { Standing } from './standings.ts';
 
-/** A group with more members is one box until somebody opens it. */
+/** A group with more members than this is drawn as one box until the user expands it. */
 export const UNFOLDED_MEMBERS = 12;
-/** So many members of an opened box are drawn at a time. */
+/** How many members of an expanded group are drawn at a time. */
 export const MEMBERS_A_PAGE = 60;
 
 const urgency: Readonly<Record<string, number>> = {
@@ -19,7 +21,9 @@ const urgency: Readonly<Record<string, number>> = {
 };
 const LAST = 5;
 
-/** The members of a group as an opened box shows them: failed ones first, then running ones, else in their order. */
+/**
+ * Sorts the members of an expanded group: failed ones first, then running ones, and otherwise in their original order.
+ */
 export function byUrgency(
   members: readonly GraphElement[],
   standings: ReadonlyMap<string, Standing>,
@@ -31,7 +35,7 @@ export function byUrgency(
     .map(({ member }) => member);
 }
 
-/** Tasks and handlers of an element. A group within a group counts with all that it holds. */
+/** Finds the element with this path in the graph. */
 export function elementAt(root: GraphElement, path: string): GraphElement | undefined {
   if (root.path === path) return root;
   for (const child of root.children) {

@@ -1,3 +1,4 @@
+// The Graph tab of a run's page: its canvas with the state of each step, and a side panel for the selected step.
 import { useMemo } from 'react';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { addressWith, type PlaceOf } from '../address/routes.ts';
@@ -13,12 +14,11 @@ interface GraphViewProps {
   readonly workflow: Workflow;
 }
 
-/** The canvas of a run with the states of its steps, and the chosen step beside it. */
 export function GraphView({ place, workflow }: GraphViewProps) {
   const { uid } = workflow.metadata;
   const { template } = workflow.spec as WorkflowSpec;
   const lacksSteps = template !== undefined && template.resolved === undefined;
-  // The canvas of a Workflow never changes once it has one, so its graph is made once.
+  // A Workflow's canvas never changes once it is set, so the graph is built only once.
   const graph = useMemo(() => (lacksSteps ? undefined : drawnGraph(workflow.spec)), [uid, lacksSteps]);
   const { status } = workflow;
   const standings = useMemo(() => graph && standingsOf(graph, status ?? {}), [graph, status]);

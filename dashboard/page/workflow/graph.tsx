@@ -1,3 +1,5 @@
+// Draws the canvas of a run as nested boxes, with a component for each kind of element (task, chain, group, chord, map)
+// and the state of each. The Graph tab of a run's page uses it.
 import { useMemo, useState } from 'react';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 import { ProgressBar } from '../parts/progress-bar.tsx';
@@ -13,10 +15,10 @@ import { headerPathOf, type Standing } from './standings.ts';
 interface GraphProps {
   readonly element: GraphElement;
   readonly standings: ReadonlyMap<string, Standing>;
-  /** The path of the element that is looked at. */
+  /** The path of the selected element. */
   readonly chosen: string | undefined;
   readonly hrefOf: (path: string) => string;
-  /** Where the members of a map are listed. */
+  /** The link to the list of a map's members. */
   readonly membersHref: (path: string) => string;
 }
 
@@ -27,8 +29,8 @@ const handlerWords: Readonly<Record<string, string>> = {
 };
 
 /**
- * A canvas as nested boxes. A chain goes from left to right, and what runs side by side stands one below the other. It is
- * a nested list for those who hear it. Boxes keep their places while the run goes on.
+ * Renders an element and its handlers, recursively. A chain goes from left to right, and parallel members are stacked
+ * vertically. Screen readers get a nested list. Boxes keep their positions while the run progresses.
  */
 export function Graph(props: GraphProps) {
   const { element } = props;
@@ -100,9 +102,10 @@ function Chord(props: GraphProps) {
 
 type GroupProps = GraphProps & { readonly members: readonly GraphElement[] };
 
-/** Members that wait for each other are drawn with arrows, if they are no more than a page. */
+/** A group whose members depend on each other is drawn with arrows, unless it has more than one page of members. */
 function Group({ members, ...props }: GroupProps) {
-  // The elements of a run never change, and `members` is a new list each time.
+  // Keyed on the first member, because `members` is a new array on every render while the elements of a run never
+  // change.
   const columns = useMemo(() => (members.length > MEMBERS_A_PAGE ? undefined : memberColumns(members)), [members[0]]);
   if (columns === undefined) return <SideBySide {...props} members={members} />;
   return (
@@ -169,7 +172,7 @@ function More({ left, show }: { readonly left: number; readonly show: () => void
   );
 }
 
-/** A map: one box for all its members, with what runs for each of them. */
+/** Draws a map as one box for all its members, which contains what runs for each of them. */
 function MapBox(props: GraphProps) {
   const { element, standings, hrefOf, membersHref, chosen } = props;
   const { path, label, details, children } = element;
@@ -221,7 +224,10 @@ function BoxHead({ standing = { state: 'Waiting' }, title, element, children }: 
   );
 }
 
-/** A single member needs no numbers, unless the state of its box hides what became of it. */
+/**
+ * A box with one member shows no counts, unless that member was cached or failed, which the state of the box may not
+ * reveal.
+ */
 function BoxCounts({ counts, row }: Standing) {
   const { cached = 0, failed = 0 } = row ?? {};
   if (counts === undefined || (counts.total < 2 && cached + failed === 0)) return null;

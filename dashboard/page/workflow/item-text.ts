@@ -1,4 +1,7 @@
-/** The item of a task. In a map within a map it is the item of each, such as 3.17. Undefined outside of maps. */
+/**
+ * Formats the index of the map item that a task processes. In nested maps it has one index for each level, such as
+ * `3.17`. Undefined for a task outside any map.
+ */
 export function itemText(item: number | undefined, itemPath: readonly number[] | undefined): string | undefined {
   return itemPath?.join('.') ?? item?.toString();
 }

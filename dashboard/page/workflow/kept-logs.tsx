@@ -1,3 +1,5 @@
+// Loads and renders the task logs that Arpeggio has stored, which outlive their pods, and the link to an external log
+// store. The log panel uses both.
 import { stepSelector } from '#core/logs/id-ranges.ts';
 import { logLink, logTemplateAt, poolAt, type LoggingPool, type LogPlace } from '#core/logs/log-link.ts';
 import { keptLogHeading } from '#core/logs/log-words.ts';
@@ -6,7 +8,7 @@ import { Fragment } from 'react';
 import { dataPath, listPath, readJson, readPage } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 
-/** The kept logs of all attempts of a task, the earliest first. */
+/** Reads the stored logs of all attempts of a task, oldest first. */
 export async function readKeptLogs(
   namespace: string,
   taskId: string,
@@ -26,13 +28,13 @@ export function KeptLogs({ logs }: { readonly logs: readonly TaskLogFields[] }) 
   ));
 }
 
-/** The link to the team's own log store, if the pool names one. */
+/** The link to the team's external log store, if the pool configures one. */
 export function LogStoreLink({ place }: { readonly place: LogPlace }) {
   const path = listPath('workerpools', place.namespace);
   const { value } = useRemote(path, (signal) => readJson<{ readonly items: readonly LoggingPool[] }>(path, signal));
   const pools = value?.items ?? [];
   const template = logTemplateAt(pools, place);
-  // Whoever may annotate a pool must not be able to run a script in this page.
+  // Allow only HTTP(S) URLs, so that a user who can annotate a pool cannot run a script in this page.
   if (template === undefined || !/^https?:\/\//i.test(template)) return null;
   const href = logLink(template, { ...place, pool: poolAt(pools, place)?.metadata.name }, Date.now());
   return (

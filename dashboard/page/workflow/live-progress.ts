@@ -1,12 +1,15 @@
+// Merges a run's live progress from the data API into the status of its Workflow, which can be minutes old.
 import type { WorkflowProgressFields } from '#core/resources/queue-contents/workflow-progress.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
 
-/** In the other states nothing ends, or status is written at once. */
+/**
+ * Whether status can lag behind in this state. In other states either no task ends, or status is written immediately.
+ */
 export function isUnderWay(state: string | undefined): boolean {
   return state === 'Running' || state === 'Suspended';
 }
 
-/** A status with the numbers and steps of this moment. */
+/** Returns the status with the current counts and steps. */
 export function withProgress(
   status: WorkflowStatus,
   { done, total, running, failed, steps }: WorkflowProgressFields,
@@ -19,7 +22,9 @@ export function withProgress(
   };
 }
 
-/** Only status knows the worker and the report of a task, and those hold while the task is in the same state. */
+/**
+ * Only status has a task's worker and reported progress. They remain valid while the task id and state are unchanged.
+ */
 function rowOf(written: StepStatus | undefined, now: StepStatus): StepStatus {
   if (written?.state === now.state && written.taskId === now.taskId) return { ...written, ...now };
   return { ...now, ...(written?.queue === undefined ? {} : { queue: written.queue }) };

@@ -1,3 +1,5 @@
+// Shows the log of a task attempt. It reads the log of the worker's pod, or searches the candidate pods if the pod is
+// unknown, and adds the stored logs of attempts that the pods no longer have.
 import type { LogPlace } from '#core/logs/log-link.ts';
 import { addsToPodLog, lackOfLog } from '#core/logs/log-words.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
@@ -17,20 +19,20 @@ import { logWithTask, readableLine } from './task-log.ts';
 
 export interface LoggedAttempt {
   readonly namespace: string;
-  /** The pod that runs it or ran it. */
+  /** The pod that runs or ran the attempt. */
   readonly worker?: string | undefined;
-  /** Its TaskQueue, in whose pools the log is looked for if the pod is not known. */
+  /** The attempt's TaskQueue. If the pod is unknown, the pods of that queue's pools are searched. */
   readonly queue?: string | undefined;
-  /** Its state, if that is known. Until it has ended, result and log are read again and again. */
+  /** The attempt's state, if known. The result and the log are polled until it has ended. */
   readonly state?: string | undefined;
-  /** For the link to the log store. */
+  /** Context for the link to the external log store. */
   readonly about?: Pick<LogPlace, 'workflow' | 'from' | 'to'> | undefined;
 }
 
 type Asked = LoggedAttempt & { readonly taskId: string };
 
 interface Read extends Omit<LogSearch, 'asked'> {
-  /** What is said if no pod has a log. */
+  /** The message to show if no pod has a log. */
   readonly words: string;
   readonly kept: readonly TaskLogFields[];
   readonly keptProblem: Problem | undefined;
@@ -39,13 +41,13 @@ interface Read extends Omit<LogSearch, 'asked'> {
 const LOG_LINES = 5_000;
 const REFRESH_MS = 5_000;
 
-/** The log of an attempt: from its pod, and what was kept of the attempts whose pods no longer have it. */
 export function LogPanel(asked: Asked) {
   const { namespace, taskId, worker, queue, state, about } = asked;
   const pod = worker?.replace(/^.*@/, '');
-  // Celery names its worker in a result only with `result_extended`, so the pod of a short task is often not recorded.
+  // Celery records the worker in a result only with `result_extended`, so the pod of a short task is often unknown.
   const pods = podsServing(useCell(lists), namespace, queue);
-  // The list of pods may arrive after the run. Later changes of it must not take away a log that somebody reads.
+  // The list of pods may load after the run, which triggers one reload. Later changes to it must not discard a log that
+  // the user is reading.
   const [hadPods, setHadPods] = useState(false);
   if (!hadPods && pod === undefined && pods.length > 0) setHadPods(true);
   const { value, reload } = useRemote(
@@ -70,7 +72,10 @@ export function LogPanel(asked: Asked) {
   );
 }
 
-/** Of an attempt that did not say how it ended, the log store may have later lines. */
+/**
+ * The pod, pool and time range for the log store link. An unfinished attempt gets no end time, because the log store
+ * may have later lines.
+ */
 function placeOf(log: TaskLogFields | undefined): Partial<LogPlace> {
   if (log === undefined) return {};
   const { pod, pool, startTime: from, saveTime, state } = log;
@@ -80,7 +85,7 @@ function placeOf(log: TaskLogFields | undefined): Partial<LogPlace> {
 interface LogsProps extends Read {
   readonly asked: Asked;
   readonly pod: string | undefined;
-  /** Whether the log of this very attempt is kept. */
+  /** Whether the log of this particular attempt is stored. */
   readonly isKept: boolean;
 }
 
@@ -102,7 +107,10 @@ function Logs({ found, kept, pod, isKept, ...rest }: LogsProps) {
   );
 }
 
-/** A command is offered only where the page itself was at fault: it finds no pod that is gone, and has no more rights. */
+/**
+ * Offers a kubectl command only if the page's request failed. The command would not find a deleted pod either, and has
+ * no more permissions.
+ */
 function NoLog({ problem, keptProblem, words, asked, kept, pod }: Omit<LogsProps, 'found' | 'isKept'>) {
   if (problem?.kind === 'Denied') return <p>{problem.message}</p>;
   const why = keptProblem?.kind === 'Missing' ? 'The data API is not installed, or is too old.' : keptProblem?.message;

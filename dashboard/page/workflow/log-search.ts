@@ -1,7 +1,8 @@
+// Searches the logs of worker pods for a task id. The log panel uses it when the pod that ran a task was not recorded.
 import { asProblem, type Problem } from '../connection/problem.ts';
 import type { Lists } from '../rows/row-store.ts';
 
-/** The pods that may have run a task: those of its queue's pools, or of all pools if the queue is not known. */
+/** The pods that may have run a task: those of its queue's pools, or of all pools if the queue is unknown. */
 export function podsServing(
   { pools, workers = [] }: Lists,
   namespace: string,
@@ -21,19 +22,19 @@ export interface PodLog {
 }
 
 export interface LogSearch {
-  /** Several if the task was tried again in another pod: Celery keeps the id. */
+  /** Has several entries if the task was retried in another pod, because Celery keeps the id. */
   readonly found: readonly PodLog[];
-  /** How many pods were asked. */
+  /** How many pods were searched. */
   readonly asked: number;
-  /** Why a log could not be read, although its pod is there. */
+  /** Why the log of an existing pod could not be read. */
   readonly problem: Problem | undefined;
 }
 
-/** Each log goes to the browser, and a pool may have a thousand pods. */
+/** Maximum number of pods to search. Each log is downloaded to the browser, and a pool may have a thousand pods. */
 const MOST_PODS = 50;
 const AT_ONCE = 4;
 
-/** Looks for the id of a task in the logs of pods. */
+/** Returns the pod logs that contain the task id. */
 export async function searchLogs(
   pods: readonly string[],
   taskId: string,
@@ -57,7 +58,7 @@ export async function searchLogs(
   return { found, asked, problem: problems.find(({ kind }) => kind !== 'Missing') };
 }
 
-/** Why a search has found nothing. */
+/** Explains why a search found nothing. */
 export function noLogWords(asked: number, pods: number): string {
   const lead = 'No log was found. No pod is recorded for this task, and';
   if (asked === 0) return `${lead} the page sees none that could have run it. The log of a pod goes with the pod.`;

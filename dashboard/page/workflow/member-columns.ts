@@ -1,20 +1,25 @@
+// Computes the layered layout of a group whose members have `dependsOn`: the column and row of each member.
+// `member-graph.tsx` draws the result.
 import { parentsFirst } from '#core/base/parents-first.ts';
 import { parentsAmong } from '#core/canvas/depends-on.ts';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 
-/** A place in a column: of a member, or a lane that keeps room for the lines of a member from an earlier column. */
+/**
+ * A position in a column. It holds either a member, or a lane: a placeholder through which the edges from a member in
+ * an earlier column pass.
+ */
 export interface Cell {
   readonly key: string;
-  /** The position of that member in its group. */
+  /** The index of that member in its group. */
   readonly member: number;
   readonly isLane: boolean;
-  /** The keys of the cells in the column before from which a line comes. */
+  /** The keys of the cells in the previous column that have an edge to this one. */
   readonly from: readonly string[];
 }
 
 /**
- * Members that wait for each other, in columns: each stands to the right of its parents. Lines join only neighbouring
- * columns, so none passes behind a member. Undefined if none waits, and for the cycle or unknown name of an invalid spec.
+ * Puts each member in a column to the right of its parents. Edges connect only adjacent columns, so none passes behind
+ * a member. Undefined if no member has dependencies, or if the spec has a cycle or an unknown name.
  */
 export function memberColumns(members: readonly GraphElement[]): readonly (readonly Cell[])[] | undefined {
   if (members.every(({ dependsOn }) => dependsOn === undefined)) return undefined;
@@ -44,7 +49,7 @@ export function memberColumns(members: readonly GraphElement[]): readonly (reado
   return untangled(columns.map((cells) => [...cells.values()]));
 }
 
-/** Sorts each column by where its lines come from, so that few of them cross. */
+/** Sorts each column by the average row of its incoming edges, to reduce crossings. */
 function untangled(columns: readonly (readonly Cell[])[]): readonly (readonly Cell[])[] {
   const rows = new Map<string, number>();
   const middle = ({ from }: Cell): number => from.reduce((sum, key) => sum + (rows.get(key) ?? 0) / from.length, 0);

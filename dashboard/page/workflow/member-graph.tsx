@@ -1,3 +1,4 @@
+// Draws the members of a group in columns, with an arrow for each `dependsOn`. It is part of the graph of a run.
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 import type { Cell } from './member-columns.ts';
@@ -8,7 +9,10 @@ interface MemberGraphProps {
   readonly draw: (member: GraphElement) => React.ReactNode;
 }
 
-/** Members of a group in columns, with an arrow for each `dependsOn`. The browser places them, and the lines follow. */
+/**
+ * The browser lays out the boxes. The SVG edges are computed from their measured positions, and again after each
+ * resize.
+ */
 export function MemberGraph({ members, columns, draw }: MemberGraphProps) {
   const frame = useRef<HTMLDivElement>(null);
   const [lines, setLines] = useState('');
@@ -43,7 +47,7 @@ export function MemberGraph({ members, columns, draw }: MemberGraphProps) {
 
 const ownCells = ':scope > ul > li';
 
-/** The path of all lines, between the cells as they stand now. */
+/** The SVG path of all edges, for the current positions of the cells. */
 function linesIn(frame: HTMLElement, columns: MemberGraphProps['columns']): string {
   const origin = frame.getBoundingClientRect();
   const drawn = frame.querySelectorAll(ownCells);

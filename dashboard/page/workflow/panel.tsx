@@ -2,12 +2,12 @@ import { useEffect, useRef, type ReactNode } from 'react';
 
 interface PanelProps {
   readonly title: string;
-  /** The address without what the panel shows. */
+  /** The URL of the page with the panel closed. */
   readonly closeHref: string;
   readonly children: ReactNode;
 }
 
-/** Stands beside the graph or the list with one part of it. Escape closes it. */
+/** A side panel next to a run's graph or task list, for the details of the selected step or task. Escape closes it. */
 export function Panel({ title, closeHref, children }: PanelProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {

@@ -1,21 +1,29 @@
+// Reads the history of ended runs from the data API: the list for the Past runs page, and the earlier runs with which a
+// run's durations are compared.
 import { hasStepsOf, mayBeAlike } from '#core/history/usual-steps.ts';
 import type { PastWorkflowFields } from '#core/resources/queue-contents/past-workflow.ts';
 import { readEvery } from '../connection/every-namespace.ts';
 import { dataPath, readJson, readPage, type ItemPage } from '../connection/request.ts';
 import { earlierSelectorOf } from './past-search.ts';
 
-/** A run that has ended, as the data API lists it. */
+/** An ended run, as the data API lists it. */
 export type PastRun = PastWorkflowFields & {
   readonly metadata: { readonly name: string; readonly namespace: string; readonly uid: string };
 };
 
-/** Of each namespace. */
+/** Maximum number of runs that are read from each namespace. */
 const MOST_PAST_RUNS = 2_000;
 
-/** A run is compared with so many earlier ones, which are sought among so many that had its tasks. */
+/**
+ * The maximum number of earlier runs that a run is compared with, and of the candidates with the same tasks from which
+ * they are picked.
+ */
 const [MOST_COMPARED, MOST_SOUGHT] = [10, 100];
 
-/** The selected past runs of some namespaces, those that ended last first. Fails only if no namespace can be read. */
+/**
+ * The past runs in these namespaces that match the selector, most recently ended first. Rejects only if no namespace
+ * can be read.
+ */
 export async function readPastRuns(
   namespaces: readonly string[],
   fieldSelector: string,
@@ -24,7 +32,7 @@ export async function readPastRuns(
   const query = { fieldSelector, limit: String(MOST_PAST_RUNS) };
   const pages = await readEvery(namespaces, async (namespace) => {
     let page = await readRuns(namespace, query, signal);
-    // The data API ends a page after a while, even if it has found nothing yet.
+    // The data API ends a page after a time limit, even if it has found nothing yet.
     while (page.items.length === 0 && page.next !== '')
       page = await readRuns(namespace, { ...query, continue: page.next }, signal);
     return [page];
@@ -35,7 +43,7 @@ export async function readPastRuns(
   };
 }
 
-/** The last runs that succeeded with the same steps before this one ended, each with its durations. */
+/** The latest runs that succeeded with the same steps before this one ended, each with its step durations. */
 export async function readEarlierRuns(run: PastRun, signal: AbortSignal): Promise<readonly PastRun[]> {
   const { namespace, uid } = run.metadata;
   const fieldSelector = earlierSelectorOf(run.tasks, run.finishedAt);

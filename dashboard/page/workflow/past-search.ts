@@ -1,11 +1,13 @@
+// Builds the field selectors with which the dashboard searches the history of ended runs in the data API.
+
 const condition = /^(?:(?:workflow|state|task|queue)!?|since|until)=([^=!(\\]*)$/;
 
-/** A selector cannot contain these signs in a value. */
+/** Characters that a value in a field selector cannot contain. */
 const signs = /[\s,=!()\\]+/;
 
 /**
- * The field selector for what somebody typed. `state=Failed` and the like stay as they are, and any other word has to
- * occur somewhere in the run. `since` counts unless the words have their own; `''` is no limit.
+ * Converts a search text to a field selector. Conditions such as `state=Failed` pass through, and any other word must
+ * occur somewhere in the run. `since` applies unless the text has its own, and `''` means no time limit.
  */
 export function pastSelectorOf(words: string, since: string): string {
   const parts = words.split(/[\s,]+/).flatMap((word) => {
@@ -17,7 +19,7 @@ export function pastSelectorOf(words: string, since: string): string {
   return [...parts, ...(isLimited ? [`since=${since}`] : [])].join();
 }
 
-/** The field selector for runs that succeeded with these tasks up to a time. It lets some others through. */
+/** The field selector for runs that succeeded with these tasks before `until`. It can match too many runs. */
 export function earlierSelectorOf(tasks: readonly string[], until: string): string {
   const named = tasks.filter((task) => !signs.test(task)).slice(0, 10);
   return ['state=Succeeded', `until=${until}`, ...named.map((task) => `task=${task}`)].join();

@@ -1,3 +1,5 @@
+// Reads the live progress of running Workflows from the data API, for a run's page and for the list of runs. The status
+// of a long run is written only every few minutes, to limit the load on the API server.
 import { useMemo } from 'react';
 import type { WorkflowProgressFields } from '#core/resources/queue-contents/workflow-progress.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -10,13 +12,18 @@ import { isUnderWay, withProgress } from './live-progress.ts';
 
 export interface LiveRun {
   readonly workflow: Workflow;
-  /** Why the numbers are those of status. */
+  /** Why live progress could not be read. The counts then come from status. */
   readonly lag?: Problem;
 }
 
-/** Status follows within seconds when a twentieth of the tasks has ended, so small runs need no help in a list. */
+/**
+ * Status is updated within seconds whenever another twentieth of the tasks has ended, so lists need no live progress
+ * for runs up to this size.
+ */
 const FEW_TASKS = 20;
-/** The data API reads all slots of a run for each answer. */
+/**
+ * Maximum number of rows that get live progress, because the data API reads all state slots of a run for each response.
+ */
 const MOST_ROWS = 10;
 const REFRESH_MS = 5_000;
 
@@ -24,7 +31,7 @@ function readProgress(namespace: string, name: string, signal: AbortSignal): Pro
   return readJson(dataPath('workflowprogresses', namespace, name), signal);
 }
 
-/** A run as it stands now. The status of a long run is written only every few minutes, to spare the API server. */
+/** Returns the Workflow with its live progress merged into its status. */
 export async function liveRun(workflow: Workflow, signal: AbortSignal): Promise<LiveRun> {
   const { metadata, status } = workflow;
   if (status === undefined || !isUnderWay(status.state)) return { workflow };
@@ -34,7 +41,7 @@ export async function liveRun(workflow: Workflow, signal: AbortSignal): Promise<
   );
 }
 
-/** The rows of a list, of which the first large runs have the numbers of this moment. */
+/** Returns the rows, with live counts for the first few large runs that are in progress. */
 export function useLiveRows(rows: readonly WorkflowRow[]): readonly WorkflowRow[] {
   const large = rows.filter(({ state, total }) => isUnderWay(state) && total > FEW_TASKS).slice(0, MOST_ROWS);
   const places = large.map(({ namespace, name }) => `${namespace}/${name}`);

@@ -1,10 +1,11 @@
+// React hooks that load the tasks of a run from the data API, which lists all of them, unlike the Workflow's status.
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote, type Remote } from '../connection/use-remote.ts';
 import type { RunTask } from './run-task.ts';
 
 export interface TaskPages {
   readonly tasks: readonly RunTask[];
-  /** Whether the run has more of them. */
+  /** Whether the run has more matching tasks. */
   readonly hasMore: boolean;
 }
 
@@ -12,7 +13,7 @@ export interface TaskQuestion {
   readonly namespace: string;
   readonly workflow: string;
   readonly state?: string | undefined;
-  /** Only the tasks of one step: the members of a map, say. */
+  /** Restricts the list to the tasks of one step, such as the members of a map. */
   readonly path?: string | undefined;
   readonly isFailedFirst?: boolean;
   readonly most: number;
@@ -26,12 +27,12 @@ interface TaskList {
 const PAGE = 500;
 const REFRESH_MS = 3_000;
 
-/** The tasks of a run, read page by page until there are enough. */
+/** Loads the tasks of a run page by page, until it has the requested number. */
 export function useRunTasks(question: TaskQuestion, everyMs: number | undefined): Remote<TaskPages> {
   return useRemote(JSON.stringify(question), (signal) => readTasks(question, signal), { everyMs });
 }
 
-/** The one task of a step. Undefined within a map, and for a caller who may not list tasks. */
+/** The single task of a step. Undefined for a step inside a map, and for a user who may not list tasks. */
 export function useStepTask(step: Omit<TaskQuestion, 'most'> | undefined, isOver: boolean): RunTask | undefined {
   const read = async (signal: AbortSignal) => step && readTasks({ ...step, most: 2 }, signal);
   const { value } = useRemote(step && JSON.stringify(step), read, {

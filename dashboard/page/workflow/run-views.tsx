@@ -1,3 +1,5 @@
+// The tabs of a run's page: Graph, Tasks, Timeline, Durations, Cost, Spec and Events. The URL's query selects the tab,
+// and the task whose side panel is open.
 import type { Workflow } from '#core/resources/workflow.ts';
 import { addressWith, type PlaceOf } from '../address/routes.ts';
 import { CostView } from '../cost/run-cost.tsx';
@@ -25,7 +27,6 @@ interface RunViewsProps {
   readonly workflow: Workflow;
 }
 
-/** The run as a graph, a list, a timeline, beside earlier runs, by its cost, as its spec, or what Kubernetes remembers of it. */
 export function RunViews({ place, workflow }: RunViewsProps) {
   const { view = '', task } = place.query;
   return (

@@ -1,3 +1,5 @@
+// Helpers that display a Workflow's spec in the dashboard: looking up the part at a step's path, and formatting the
+// spec as YAML.
 import { dump } from 'js-yaml';
 import { fieldsOf } from '#core/base/json-fields.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
@@ -8,10 +10,13 @@ export function partAt(spec: unknown, path: string): Readonly<Record<string, unk
   return keys.reduce((part, key) => fieldsOf(part[key]), fieldsOf(spec));
 }
 
-/** The packed canvas of a Celery client is unreadable, and the other fields show the same steps. */
+/**
+ * The packed canvas from a Celery client is truncated to this length. It is unreadable, and the other fields show the
+ * same steps.
+ */
 const PACKED_CHARACTERS = 60;
 
-/** A spec as YAML. Integers beyond 2^53 keep their digits. */
+/** Formats a spec as YAML. Integers beyond 2^53 keep their digits. */
 export function specText(spec: unknown): string {
   const mark = `number${Math.random().toString(36).slice(2)}_`;
   const shown: unknown = JSON.parse(

@@ -1,3 +1,5 @@
+// The Spec tab of a run's page, which shows the spec as YAML. Also provides the arguments of a step for the side
+// panels.
 import { useMemo } from 'react';
 import { cutText } from '#core/base/cut-text.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
@@ -10,7 +12,7 @@ import { partAt, specText } from './spec-text.ts';
 
 const ARGUMENT_CHARACTERS = 500;
 
-/** What the run was asked to do, and its result if status has it. Whoever may read the run may read both. */
+/** Shows the spec, and the result if status has one. Any user who may read the run may see both. */
 export function SpecView({ workflow }: { readonly workflow: Workflow }) {
   const { metadata, spec, status } = workflow;
   const { name, namespace, uid, generation } = metadata;
@@ -32,7 +34,7 @@ export function SpecView({ workflow }: { readonly workflow: Workflow }) {
   );
 }
 
-/** The arguments that the spec gives to a step. The result of the step before it is not among them. */
+/** The arguments that the spec gives a step. They do not include the result of the previous step. */
 export function argumentFacts({ spec }: Workflow, path: string): readonly Fact[] {
   const { args, kwargs } = partAt(spec, path);
   return [

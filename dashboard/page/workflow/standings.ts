@@ -1,10 +1,12 @@
+// Derives the state and task counts of every element in a run's graph from the Workflow's status. Status lists only
+// tasks and maps, and a limited number of them, so chains, groups and chords are computed from their members.
 import { limits } from '#core/base/limits.ts';
 import type { GraphElement, GraphRole } from '#core/canvas/graph-element.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Counts } from '../text/counts.ts';
 import { hasEnded } from '../text/state-signs.ts';
 
-/** How an element of the graph stands: of a task its state, of everything else also the numbers of its tasks. */
+/** The state of a graph element. Anything but a single task also has the counts of its tasks. */
 export interface Standing {
   readonly state: string;
   readonly counts?: Counts;
@@ -13,12 +15,12 @@ export interface Standing {
 
 interface Tally extends Counts {
   readonly cancelled: number;
-  /** Tasks and whole maps that were cancelled. A map that gave up has cancelled members, but has failed. */
+  /** Tasks and entire maps that were cancelled. An aborted map has cancelled members, but counts as failed. */
   readonly cancelledLeaves: number;
   readonly skipped: number;
-  /** Failures that `maxFailures` or `onFailure` allows. */
+  /** Failures that `maxFailures` or `onFailure` tolerates. */
   readonly allowed: number;
-  /** Tasks that status does not list, because the workflow has too many. */
+  /** Tasks that status does not list, because the Workflow has too many. */
   readonly unlisted: number;
 }
 
@@ -41,8 +43,8 @@ const underWay: ReadonlySet<string> = new Set(['Running', 'Retrying', 'Queued'])
 const handlerRoles: ReadonlySet<string> = new Set(['link', 'linkError', 'finally']);
 
 /**
- * How every element stands, by its path. Status lists a hundred tasks, the failed and running ones first. Of the others
- * it counts how many are done, and that tells the numbers of a group when they all are in it.
+ * The status of every element, keyed by path. The Workflow's status lists up to a hundred tasks, failed and running
+ * ones first, and only counts the others. Those counts are exact for a group that contains all the unlisted tasks.
  */
 export function standingsOf(root: GraphElement, status: WorkflowStatus): ReadonlyMap<string, Standing> {
   const rows = new Map<string, StepStatus>((status.steps ?? []).map((row) => [row.path, row]));
@@ -72,12 +74,15 @@ export function standingsOf(root: GraphElement, status: WorkflowStatus): Readonl
   return standings;
 }
 
-/** The header of a chord has a standing of its own, without the body. */
+/** The key under which a chord's header has a status of its own, which excludes the body. */
 export function headerPathOf({ path }: GraphElement): string {
   return `${path}.chord.header`;
 }
 
-/** Status leaves out callbacks that were skipped, but also those of the items of a map, and those beyond its limit. */
+/**
+ * Status omits skipped handlers, but also the handlers of map items and those beyond its limit, so an absent handler
+ * was not always skipped.
+ */
 function handlerStates({ handlers = [], state = 'Pending' }: WorkflowStatus): HandlerState {
   const listed = new Map(handlers.map((handler) => [handler.path, handler.state]));
   const unlisted = (path: string): string =>
@@ -87,7 +92,10 @@ function handlerStates({ handlers = [], state = 'Pending' }: WorkflowStatus): Ha
 
 type HandlerState = (path: string) => string;
 
-/** Notes how a handler and all within it stand. Status lists only tasks, so a composite has the state of its members. */
+/**
+ * Records the status of a handler and everything inside it. Status lists only tasks, so the state of a composite
+ * element is derived from its members.
+ */
 function noteHandler(element: GraphElement, stateAt: HandlerState, found: Map<string, Standing>): Tally {
   const { path, kind, children } = element;
   const inner = children.map((child) => ({ role: child.role, tally: noteHandler(child, stateAt, found) }));
@@ -111,7 +119,7 @@ interface Known {
   readonly rest: Pick<Tally, 'unlisted' | 'done' | 'failed' | 'running'>;
 }
 
-/** `around` is the state of the element above it. */
+/** `parentState` is the state of the enclosing element. */
 function standing(
   { path, kind }: Pick<GraphElement, 'path' | 'kind'>,
   { rows, tallies, rest }: Known,
@@ -120,30 +128,33 @@ function standing(
   const row = rows.get(path);
   const own = tallies.get(path);
   const listed = row === undefined ? {} : { row };
-  // Of what runs for each item of a map, only a further map has a state of its own.
+  // Among the elements that run for each item of a map, only a nested map has a state of its own.
   if (own === undefined)
     return row === undefined ? { state: stateWithin(around) } : { state: row.state, counts: leafTally(row), row };
   const counts = own.unlisted === 0 ? own : completed(own, rest);
   return { state: row?.state ?? stateOf(counts), ...(kind === 'task' ? {} : { counts }), ...listed };
 }
 
-/** Once a map has begun, each of its items has a state of its own. */
+/** The state of an element inside a map. Once the map has started, it differs for each item. */
 function stateWithin(map: string): string {
   return notBegun.has(map) ? map : 'PerItem';
 }
 
-/** Adds what is known of unlisted tasks. If several groups have some, each gets its share, rounded down. */
+/**
+ * Adds the counts of unlisted tasks. If several groups have unlisted tasks, each gets a proportional part, rounded
+ * down.
+ */
 function completed(own: Tally, rest: Known['rest']): Tally {
   const share = own.unlisted / rest.unlisted;
   const add = (key: 'done' | 'failed' | 'running'): number => own[key] + Math.floor(rest[key] * share);
-  // Failed tasks are listed first, so unlisted ones are like those that are listed.
+  // Failed tasks are listed first, so unlisted failures are assumed to be tolerated if all listed ones are.
   const allowed = own.allowed > 0 && own.allowed === own.failed ? add('failed') : own.allowed;
   // Status does not count the unlisted tasks that were cancelled.
   return { ...own, done: add('done'), failed: add('failed'), running: add('running'), allowed, cancelled: 0 };
 }
 
 interface Listed extends Pick<Known, 'rows'> {
-  /** The paths of elements with more failures than they allow. */
+  /** The paths of the elements that aborted, because they had more failures than they allow. */
   readonly givenUp: ReadonlySet<string>;
 }
 
@@ -185,14 +196,17 @@ function leafTally(row: Pick<StepStatus, 'state' | 'progress' | 'taskId' | 'fail
     failed,
     cancelled,
     cancelledLeaves: Number(state === 'Cancelled'),
-    // A map that gave up has skipped the rest of its members.
+    // An aborted map has skipped its remaining members.
     skipped: finished.has(state) ? total - done : Number(notRun.has(state)),
     allowed: state === 'Failed' || state === 'Lost' ? 0 : failed,
     unlisted: 0,
   };
 }
 
-/** A map counts its members that ended badly. Without such a count, the element itself counts. */
+/**
+ * The failed and cancelled counts of a step. A map reports them for its members. Otherwise the element itself counts as
+ * one.
+ */
 export function badEndsOf(
   row: Pick<StepStatus, 'state' | 'progress' | 'failed' | 'cancelled'>,
 ): Pick<Tally, 'failed' | 'cancelled'> {

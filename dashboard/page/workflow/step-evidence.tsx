@@ -1,3 +1,4 @@
+// Shows the result or traceback and the log of a step's latest attempt, in the side panel of a run's graph.
 import type { StepStatus } from '#core/resources/workflow-status.ts';
 import { Evidence } from './evidence.tsx';
 import { useRunTasks } from './run-tasks.ts';
@@ -8,7 +9,7 @@ interface StepPlace {
   readonly path: string;
 }
 
-/** What the last attempt of a step left behind. Status names the attempts of a hundred steps, and of no handler. */
+/** Uses the task id from status if there is one. Status has it for at most a hundred steps, and never for a handler. */
 export function StepEvidence({ row, ...place }: StepPlace & { readonly row: StepStatus | undefined }) {
   if (row?.taskId === undefined) return <UnlistedEvidence {...place} />;
   return (
@@ -25,7 +26,7 @@ export function StepEvidence({ row, ...place }: StepPlace & { readonly row: Step
   );
 }
 
-/** Asks the data API, which knows every task of the run. */
+/** Looks the task up in the data API, which knows every task of the run. */
 function UnlistedEvidence({ namespace, workflow, path }: StepPlace) {
   const { value, problem } = useRunTasks({ namespace, workflow, path, isFailedFirst: true, most: 2 }, undefined);
   if (value === undefined) return <p className="faint">{problem?.message ?? 'Looking for its task…'}</p>;

@@ -1,3 +1,5 @@
+// The side panel for the step that is selected in a run's graph: its state, settings, arguments and timing, and for a
+// task its result and log.
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 import type { StepStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -20,7 +22,6 @@ interface StepPanelProps {
   readonly closeHref: string;
 }
 
-/** Everything that is known of one step. */
 export function StepPanel({ workflow, element, standing, closeHref }: StepPanelProps) {
   const { namespace, name: run } = workflow.metadata;
   const { path, label, name, kind } = element;

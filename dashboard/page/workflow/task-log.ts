@@ -1,6 +1,9 @@
+// Helpers for the log panel: they pick the container log that mentions a task, and format a worker's JSON log lines for
+// display.
+
 /**
- * The log of a pod in which a task stands. If it killed its worker, that is the log of before the restart. `read` fails if
- * there is none.
+ * Returns the pod's current log, or the previous container's log if only that mentions the task, as when the task
+ * killed its worker. `read` rejects if the requested log does not exist.
  */
 export async function logWithTask(read: (isPrevious: boolean) => Promise<string>, taskId: string): Promise<string> {
   const log = await read(false);
@@ -9,7 +12,7 @@ export async function logWithTask(read: (isPrevious: boolean) => Promise<string>
   return before.includes(taskId) ? before : log;
 }
 
-/** Numbers that pino uses for levels. */
+/** The names of pino's numeric levels. */
 const levels: Readonly<Record<string, string>> = {
   10: 'trace',
   20: 'debug',
@@ -20,7 +23,7 @@ const levels: Readonly<Record<string, string>> = {
 };
 const hidden: ReadonlySet<string> = new Set(['level', 'time', 'msg', 'pid', 'hostname', 'taskId', 'task', 'key']);
 
-/** A line of an Arpeggio worker, which is JSON, as people read it. Other lines stay as they are. */
+/** Formats a JSON line from an Arpeggio worker as plain text. Other lines are returned unchanged. */
 export function readableLine(line: string): string {
   if (!line.startsWith('{')) return line;
   try {

@@ -1,3 +1,5 @@
+// The side panel for one task of a run, including a member of a map: its state, error, arguments, timing, result and
+// log. It opens from the Tasks and Timeline tabs.
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { dataPath, readJson } from '../connection/request.ts';
@@ -15,14 +17,14 @@ import { itemText } from './item-text.ts';
 
 interface TaskPanelProps {
   readonly workflow: Workflow;
-  /** Of the object in the data API, such as `nightly:chain-2.map.17`. */
+  /** The task's name in the data API, such as `nightly:chain-2.map.17`. */
   readonly name: string;
   readonly closeHref: string;
 }
 
 const REFRESH_MS = 3_000;
 
-/** Everything that is known of a single task, also of a member of a map. */
+/** Polls the task until the run's data is final. */
 export function TaskPanel({ workflow, name, closeHref }: TaskPanelProps) {
   const { namespace } = workflow.metadata;
   const isOver = useIsSettled(workflow);

@@ -1,18 +1,20 @@
+// Computes how long a task of a run waited and ran, from its due, start and end times. The task list, the side panels
+// and the timeline use it.
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import { timeOf } from '../text/time-words.ts';
 
-/** How long a task waited and ran. A part that is not known is absent. */
+/** The durations of a task. An unknown one is absent. */
 export interface TaskSpans {
-  /** From when it was due until its latest attempt began, or until now. */
+  /** From when the task was due until its latest attempt started, or until now. */
   readonly waitedMs?: number;
   readonly ranMs?: number;
-  /** From when it was due until its end, or until now. */
+  /** From when the task was due until it ended, or until now. */
   readonly wholeMs: number;
 }
 
 export type TimedTask = Pick<WorkflowTaskFields, 'state' | 'dueAt' | 'startedAt' | 'finishedAt' | 'runSeconds'>;
 
-/** Undefined for a task that was never due. */
+/** Undefined for a task that has not become due. */
 export function spansOf(
   { state, dueAt, startedAt, finishedAt, runSeconds }: TimedTask,
   nowMs: number,
@@ -22,7 +24,7 @@ export function spansOf(
   const wholeMs = Math.max(0, (finished ?? nowMs) - due);
   if (finished === undefined && state !== 'Running') return { wholeMs, waitedMs: wholeMs };
   if (started === undefined) return { wholeMs };
-  // The start is by the worker's clock, and the other times are by the operator's.
+  // Clamped, because the start time is from the worker's clock and the other times are from the operator's.
   const waitedMs = Math.min(wholeMs, Math.max(0, started - due));
   return { wholeMs, waitedMs, ranMs: runSeconds === undefined ? wholeMs - waitedMs : runSeconds * 1_000 };
 }

@@ -1,3 +1,5 @@
+// Renders how long a task of a run waited and ran: as a table cell, as text for the timeline, and as entries for the
+// side panels.
 import { useNow } from '../connection/use-now.ts';
 import type { Fact } from '../parts/facts.tsx';
 import { spanWords } from '../text/time-words.ts';
@@ -5,7 +7,7 @@ import { spansOf, type TaskSpans, type TimedTask } from './task-spans.ts';
 
 const unknownStart = 'The record of attempts no longer has the start of this task, or its worker belongs to no pool.';
 
-/** How long a task waited or ran, for a cell of a table. */
+/** The waiting time or running time of a task, for a table cell. */
 export function Span({ task, part }: { readonly task: TimedTask; readonly part: 'waitedMs' | 'ranMs' }) {
   const spans = spansOf(task, useNow());
   if (spans === undefined) return null;

@@ -1,3 +1,5 @@
+// The Tasks tab of a run's page: a list of all its tasks, failed ones first, which can be filtered by state and by
+// step.
 import { useState } from 'react';
 import { addressWith, type PlaceOf } from '../address/routes.ts';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
@@ -19,7 +21,7 @@ const AT_FIRST = 500;
 const MORE = 10_000;
 const REFRESH_MS = 5_000;
 
-/** Every task of the run in a list, the failed ones first. It says the same as the graph, one by one. */
+/** Polling stops when the run's data is final, or when the user has loaded more than the initial number of tasks. */
 export function TasksView({ place, isOver }: TasksViewProps) {
   const { namespace, name: workflow } = place.parameters;
   const { state, path } = place.query;

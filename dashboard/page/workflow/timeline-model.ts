@@ -1,13 +1,15 @@
+// Computes the bars of a run's timeline (a Gantt chart) from the due, start and end times of its tasks. `timeline.tsx`
+// draws them.
 import { timeOf } from '../text/time-words.ts';
 import type { RunTask } from './run-task.ts';
 import { spansOf, type TaskSpans } from './task-spans.ts';
 
-/** A task on the timeline. Places are parts of its width, from 0 to 1. */
+/** One task on the timeline. Positions are fractions of the timeline's width, from 0 to 1. */
 export interface TimelineBar {
   readonly task: RunTask;
   readonly from: number;
   readonly to: number;
-  /** Where the wait ends and the run begins. Undefined if that is not known. */
+  /** The position at which the task stopped waiting and started running. Undefined if unknown. */
   readonly began: number | undefined;
   readonly spans: TaskSpans;
 }
@@ -17,7 +19,7 @@ export interface Timeline {
   readonly spanMs: number;
 }
 
-/** Tasks by when they could begin. Those that were never due are left out. */
+/** Orders the tasks by when they became due, and omits those that never did. */
 export function timelineOf(tasks: readonly RunTask[], nowMs: number): Timeline {
   const spans = tasks.flatMap((task) => {
     const from = timeOf(task.dueAt);
@@ -39,7 +41,7 @@ export function timelineOf(tasks: readonly RunTask[], nowMs: number): Timeline {
   return { bars, spanMs: spans.length === 0 ? 0 : spanMs };
 }
 
-/** The operator hears of an end a moment after it, and that moment is no part of the run. */
+/** The length of a bar. It excludes the short delay until the operator learns that the task has ended. */
 function lengthOf({ waitedMs = 0, ranMs, wholeMs }: TaskSpans): number {
   return ranMs === undefined ? wholeMs : Math.min(wholeMs, waitedMs + ranMs);
 }

@@ -1,3 +1,5 @@
+// The Timeline tab of a run's page: a Gantt chart with a line for each task's waiting time and a bar for its running
+// time, which shows where the run spent its time.
 import { useMemo } from 'react';
 import { addressWith, type PlaceOf } from '../address/routes.ts';
 import { useNow } from '../connection/use-now.ts';
@@ -18,7 +20,6 @@ const MOST = 500;
 const REFRESH_MS = 5_000;
 const marks = [0, 0.25, 0.5, 0.75, 1];
 
-/** When each task was due, began and ended. Long lines and bars are what the run took its time for. */
 export function TimelineView({ place, isOver }: TimelineViewProps) {
   const { namespace, name: workflow } = place.parameters;
   const question = { namespace, workflow, most: MOST };

@@ -7,12 +7,15 @@ import { WhyLines } from '../parts/why-lines.tsx';
 import { surroundingsIn } from '../rows/causes.ts';
 import { hasEnded, signOf } from '../text/state-signs.ts';
 
-/** What a run waits for or does, and the command that helps. */
+/**
+ * The box at the top of a run's page that says what the run is doing or waiting for, with a command that helps if it is
+ * blocked.
+ */
 export function WhyBox({ workflow }: { readonly workflow: Workflow }) {
   const { status = {}, metadata } = workflow;
   const state = status.state ?? 'Pending';
   const known = useCell(lists);
-  // What failed stands below, with more than this sentence says.
+  // The failures are listed below, in more detail than this sentence has.
   if (state === 'Succeeded' || (hasEnded(state) && (status.failures ?? []).length > 0)) return null;
   const why = whyWorkflow(workflow, surroundingsIn(metadata.namespace, known));
   const tone = why.cause !== undefined || isHeldUp(status) ? 'held' : signOf(state).tone;

@@ -1,3 +1,5 @@
+// The header of a run's page: its name, action buttons, state, progress and timing, and what it is doing or waiting
+// for.
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -22,7 +24,6 @@ interface WorkflowHeadProps {
   readonly reload: () => void;
 }
 
-/** The run in a few words: its state, how far it is, and what it waits for or why it failed. */
 export function WorkflowHead({ workflow, row, reload }: WorkflowHeadProps) {
   const { metadata, status = {} } = workflow;
   const counts = countsOf(status);
@@ -73,7 +74,10 @@ function Course({ workflow: { metadata, status = {} }, expectedEnd, isHeldUp }: 
   );
 }
 
-/** There may be more: status lists a hundred steps, and counts no single tasks in the `each` of a map. */
+/**
+ * A lower bound on the number of cancelled tasks. Status lists at most a hundred steps, and does not count individual
+ * tasks in the `each` of a map.
+ */
 function listedAsCancelled({ steps = [] }: WorkflowStatus): number {
   const tasks = steps.filter(({ task }) => task !== undefined);
   return tasks.reduce((sum, row) => sum + badEndsOf(row).cancelled, 0);

@@ -1,7 +1,10 @@
+// A token-bucket rate limiter with one bucket for each key. The dashboard's server uses it to limit how many unknown
+// bearer tokens one client address can have reviewed.
+
 export interface AllowanceOptions {
-  /** How many uses are there at first, and at most. */
+  /** The size of a bucket. A new bucket is full. */
   readonly most: number;
-  /** How many come back in a second. */
+  /** The refill rate, in tokens per second. */
   readonly perSecond: number;
   readonly nowMs: () => number;
 }
@@ -11,10 +14,10 @@ interface Account {
   readonly atMs: number;
 }
 
-/** Beyond so many addresses, those whose account is full again are forgotten. */
+/** Maximum number of buckets. Beyond it, buckets that have refilled are evicted, and the oldest ones if necessary. */
 const maxAccounts = 10_000;
 
-/** Limits how often something may be done, for each key by itself. */
+/** Limits the rate of an operation separately for each key. */
 export class Allowance {
   readonly #options: AllowanceOptions;
   readonly #accounts = new Map<string, Account>();
@@ -23,7 +26,7 @@ export class Allowance {
     this.#options = options;
   }
 
-  /** Takes one use. False if none is left. */
+  /** Takes one token from the key's bucket. Returns false if it is empty. */
   take(key: string): boolean {
     const atMs = this.#options.nowMs();
     const left = this.#leftOf(this.#accounts.get(key), atMs);

@@ -1,3 +1,5 @@
+// Authorization for the dashboard's server. It asks Kubernetes (SubjectAccessReview) what a user may do in each
+// namespace, and caches the decisions.
 import type { Caller } from '#io/kube/caller.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { type AccessAttributes, isAllowed } from '#io/kube/reviews.ts';
@@ -5,18 +7,18 @@ import type { Topic } from '../../messages.ts';
 import { sources } from '../rows/rows-of-cluster.ts';
 import { TimedCache } from './timed-cache.ts';
 
-/** Something that a caller may do in some namespaces and not in others. */
+/** An RBAC permission, which a user may have in some namespaces and not in others. */
 export type Right = Pick<AccessAttributes, 'verb' | 'group' | 'resource' | 'subresource'>;
 
-/** Who may list the objects of a topic sees their rows. */
+/** The permission that a user needs to see the rows of a topic: `list` on its resource. */
 export function rightToSee(topic: Topic): Right {
   const { group, plural: resource } = sources[topic].resource;
   return { verb: 'list', group, resource };
 }
 
-/** The namespaces in which a caller has a right. */
+/** The namespaces in which a user has a permission. */
 export interface Scope {
-  /** He has it in every namespace. */
+  /** Whether the user has it cluster-wide. */
   readonly isWhole: boolean;
   readonly namespaces: ReadonlySet<string>;
 }
@@ -27,13 +29,16 @@ export interface RightsOptions {
 }
 
 const allowedMs = 30_000;
-/** Most callers see a few of many namespaces, and their pages ask about all of them each minute. */
+/**
+ * Denials are cached longer, because most users see only a few of many namespaces, and their pages check all of them
+ * every minute.
+ */
 const refusedMs = 100_000;
 const maxAnswers = 50_000;
-/** How many questions one caller has open at the API server. */
+/** Maximum number of concurrent access reviews for one `scopeOf` call. */
 const atOnce = 16;
 
-/** What callers may do. Kubernetes decides. A yes counts for half a minute, a no for longer. */
+/** Checks permissions against the API server. A grant is cached for `allowedMs`, and a denial for `refusedMs`. */
 export class Rights {
   readonly #client: KubeClient;
   readonly #answers: TimedCache<boolean>;
@@ -47,13 +52,13 @@ export class Rights {
     });
   }
 
-  /** Whether the caller may do this in a namespace; an empty one means all. */
+  /** Whether the user has the permission in a namespace. An empty namespace means cluster-wide. */
   has(caller: Caller, right: Right, namespace: string): Promise<boolean> {
     const key = JSON.stringify([caller, right, namespace]);
     return this.#answers.get(key, () => isAllowed(this.#client, caller, { ...right, namespace }));
   }
 
-  /** In which of these namespaces the caller may do this. */
+  /** The subset of these namespaces in which the user has the permission. */
   async scopeOf(caller: Caller, right: Right, namespaces: readonly string[]): Promise<Scope> {
     if (await this.has(caller, right, '')) return { isWhole: true, namespaces: new Set(namespaces) };
     const open = [...namespaces];

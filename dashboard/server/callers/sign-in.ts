@@ -1,3 +1,5 @@
+// Authentication for the dashboard's server. It validates a request's bearer token with Kubernetes (TokenReview),
+// caches the result, and rate-limits unknown tokens for each client address.
 import { createHash } from 'node:crypto';
 import { ApiFailure } from '#io/kube/api-failure.ts';
 import type { Caller } from '#io/kube/caller.ts';
@@ -11,7 +13,7 @@ export interface SignInOptions {
   readonly nowMs: () => number;
 }
 
-/** A request with a token that Kubernetes accepts. */
+/** The user and token of a request whose token Kubernetes accepts. */
 export interface SignedIn {
   readonly caller: Caller;
   readonly token: string;
@@ -22,11 +24,14 @@ const refusedMs = 5_000;
 const maxTokens = 5_000;
 const bearer = /^Bearer +([\x21-\x7e]{1,16384})$/i;
 
-/** Finds out who makes a request, by his token. There is no other way in. */
+/** Identifies the user of a request by the bearer token, which is the only way to authenticate. */
 export class SignIn {
   readonly #client: KubeClient;
   readonly #reviews: TimedCache<Caller | undefined>;
-  /** Tokens that were good once. Whoever has one is not kept out by the strangers who use up the limit. */
+  /**
+   * Tokens that were valid before. They bypass the rate limit, so that clients who exhaust it cannot lock out known
+   * users.
+   */
   readonly #proven: TimedCache<true>;
   readonly #unknownTokens: Allowance;
 
@@ -56,7 +61,7 @@ export class SignIn {
     return { caller, token };
   }
 
-  /** Whether the token is still good, as Kubernetes says now. */
+  /** Checks with Kubernetes whether the token is still valid, bypassing the cache. */
   async isStillGood(token: string): Promise<boolean> {
     const key = hashOf(token);
     this.#reviews.forget(key);
@@ -75,7 +80,7 @@ function refusal(): ApiFailure {
   return new ApiFailure('Unauthorized', 'the cluster does not accept this token, or no longer: sign in with a new one');
 }
 
-/** The token itself is kept nowhere. */
+/** The caches are keyed by a hash, so that they do not store the token itself. */
 function hashOf(token: string): string {
   return createHash('sha256').update(token).digest('base64');
 }

@@ -1,3 +1,6 @@
+// An LRU cache with a time to live for each entry. The dashboard's server uses it for the results of token reviews and
+// access reviews.
+
 interface Entry<Value> {
   readonly value: Promise<Value>;
   endsAtMs: number;
@@ -5,14 +8,14 @@ interface Entry<Value> {
 
 export interface TimedCacheOptions<Value> {
   readonly maxEntries: number;
-  /** How long a value counts. */
+  /** The time to live of a value. */
   readonly lifeMsOf: (value: Value) => number;
   readonly nowMs: () => number;
 }
 
 /**
- * Remembers answers for a short time, and asks only once while a question is open. When it is full, it forgets what was
- * not needed for the longest time.
+ * Caches the results of asynchronous lookups. Concurrent lookups of a key share one request, and failures are not
+ * cached. When it is full, it evicts the least recently used entry.
  */
 export class TimedCache<Value> {
   readonly #options: TimedCacheOptions<Value>;
@@ -26,7 +29,7 @@ export class TimedCache<Value> {
     const known = this.#entries.get(key);
     this.#entries.delete(key);
     const entry = known !== undefined && known.endsAtMs > this.#options.nowMs() ? known : this.#ask(key, ask);
-    // The last one in the map is the one that was needed last.
+    // Reinserting the entry keeps the map in least-recently-used order.
     this.#entries.set(key, entry);
     if (this.#entries.size > this.#options.maxEntries) this.#forgetOldest();
     return entry.value;

@@ -1,8 +1,10 @@
+// The dashboard server's in-memory copy of the cluster. It watches Workflows, TaskQueues, WorkerPools and worker pods,
+// and stores each as a row of JSON that all connected browsers share.
 import type { Change as ObjectChange } from '#io/kube/object-store.ts';
 import type { Topic } from '../../messages.ts';
 import { type ClusterOptions, followTopic, type RowReflector, type ShownObject } from '../rows/rows-of-cluster.ts';
 
-/** One row that changed. Without `text` it is gone. */
+/** A change to one row. `text` is the row as JSON, and is absent if the row was removed. */
 export interface RowChange {
   readonly topic: Topic;
   readonly uid: string;
@@ -12,7 +14,7 @@ export interface RowChange {
 
 export const allTopics: readonly Topic[] = ['workflows', 'queues', 'pools', 'workers'];
 
-/** The rows of the whole cluster, each encoded once for all pages. */
+/** The rows of all topics. Each row is serialised only once, however many browsers receive it. */
 export class ClusterRows {
   readonly #reflectors: Readonly<Record<Topic, RowReflector>>;
 
@@ -21,7 +23,7 @@ export class ClusterRows {
     this.#reflectors = Object.fromEntries(entries) as Record<Topic, RowReflector>;
   }
 
-  /** Whether the first list of every topic is complete. */
+  /** Whether the initial list of every topic has completed. */
   get isComplete(): boolean {
     return allTopics.every((topic) => this.#reflectors[topic].isSynced);
   }
@@ -38,14 +40,14 @@ export class ClusterRows {
     return this.#reflectors[topic].list();
   }
 
-  /** The namespaces in which any objects of these topics are. */
+  /** The namespaces that contain objects of these topics. */
   namespaces(topics: readonly Topic[]): readonly string[] {
     const names = new Set<string>();
     for (const topic of topics) for (const { metadata } of this.list(topic)) names.add(metadata.namespace ?? '');
     return [...names].toSorted();
   }
 
-  /** Reports changes from now on, but none that leaves the row as it was. */
+  /** Subscribes to future changes. Updates that leave a row's JSON unchanged are skipped. */
   subscribe(topic: Topic, listener: (change: RowChange) => void): () => void {
     let isReady = false;
     const stop = this.#reflectors[topic].subscribe((change) => {

@@ -1,23 +1,25 @@
+// Writes a stream of Server-Sent Events to one browser, with heartbeats and backpressure. The dashboard's
+// `/api/changes` endpoint uses it.
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 
-/** A page that takes nothing for so long is gone, whatever its connection says. */
+/** A client that reads nothing for this long is disconnected, even if its connection is still open. */
 const patienceMs = 60_000;
 const beatMs = 15_000;
 
-/** Writes Server-Sent Events at the speed at which the page reads them. */
+/** Writes events no faster than the client reads them. */
 export class EventWriter {
   readonly #response: ServerResponse;
   readonly #gone: AbortSignal;
   readonly #beat: NodeJS.Timeout;
 
-  /** `gone` aborts when the connection is closed. */
+  /** `gone` is aborted when the connection closes. */
   constructor(response: ServerResponse, gone: AbortSignal) {
     this.#response = response;
     this.#gone = gone;
     response.writeHead(200, {
       'content-type': 'text/event-stream; charset=utf-8',
-      // Proxies would otherwise collect events before they pass them on.
+      // Proxies would otherwise buffer the events.
       'x-accel-buffering': 'no',
     });
     response.write(': this stream never ends by itself\n\n');
@@ -26,7 +28,7 @@ export class EventWriter {
     }, beatMs);
   }
 
-  /** Resolves when the page has room for more. Rejects when it is gone. */
+  /** Resolves when the response can take more data. Rejects if the client has disconnected. */
   async send(data: string): Promise<void> {
     if (this.#response.write(`data: ${data}\n\n`)) return;
     const tooLong = setTimeout(() => this.#response.destroy(), patienceMs);

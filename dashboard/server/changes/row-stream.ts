@@ -1,3 +1,5 @@
+// The change stream for one connected browser. It sends a snapshot of the rows that the user may list, followed by
+// batched updates, and rechecks the token and permissions every minute.
 import type { Timers } from '#core/base/timers.ts';
 import type { Caller } from '#io/kube/caller.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -12,21 +14,21 @@ export interface RowStreamOptions {
   readonly rights: Pick<Rights, 'scopeOf'>;
   readonly caller: Caller;
   readonly topics: readonly Topic[];
-  /** Undefined for all that the caller may see. */
+  /** Undefined for all namespaces that the user may see. */
   readonly namespace: string | undefined;
   readonly isStillGood: () => Promise<boolean>;
-  /** Resolves when there is room for the next event. */
+  /** Resolves when the next event can be sent. */
   readonly send: (event: string) => Promise<void>;
   readonly timers: Timers;
   readonly signal: AbortSignal;
 }
 
-/** Changes of so long are sent together. */
+/** Changes within this interval are sent as one batch. */
 const mergeMs = 300;
 const checkMs = 60_000;
 const checkAgainMs = 5_000;
 
-/** Sends one page the rows that its user may see, and then what changes. Ends when the token is no longer good. */
+/** Runs until the client disconnects or the token is no longer valid. */
 export class RowStream {
   readonly #options: RowStreamOptions;
   readonly #topics: ReadonlyMap<Topic, TopicChanges>;
@@ -71,7 +73,7 @@ export class RowStream {
     }
   }
 
-  /** Resolves when there is something to send, or when the rights are due to be looked at again. */
+  /** Resolves when there is something to send, or when the next check of token and permissions is due. */
   async #news(): Promise<void> {
     const { signal, timers } = this.#options;
     if (this.#hasNews) return;
@@ -82,17 +84,20 @@ export class RowStream {
     quiet.abort();
   }
 
-  /** Looks again at token and rights if it is time, or if rows of an unknown namespace came. */
+  /**
+   * Rechecks the token and permissions when that is due, and the permissions when rows from an unchecked namespace have
+   * arrived. Returns false if the token is invalid.
+   */
   async #isAllowedOn(): Promise<boolean> {
     const { isStillGood, timers } = this.#options;
     const isDue = timers.nowMs() >= this.#checkAtMs;
     try {
       if (isDue && !(await isStillGood())) return false;
-      // A look at the rights alone must not put off the next look at the token.
+      // A check of only the permissions must not postpone the next check of the token.
       if (isDue) this.#checkAtMs = timers.nowMs() + checkMs;
       if (isDue || [...this.#topics.values()].some(({ hasUnknown }) => hasUnknown)) await this.#review();
     } catch (error) {
-      // Without the API server nothing new comes either. The page keeps what it has.
+      // While the API server is unavailable, no new rows arrive either, so the client keeps those that it has.
       if (!isKubeError(error) || !error.retryable) throw error;
       this.#checkAtMs = timers.nowMs() + checkAgainMs;
     }

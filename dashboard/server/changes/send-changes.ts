@@ -1,3 +1,5 @@
+// The dashboard server's handler for `GET /api/changes`. It validates the requested topics and namespace, and then
+// streams rows as Server-Sent Events.
 import type { ServerResponse } from 'node:http';
 import type { Timers } from '#core/base/timers.ts';
 import { ApiFailure } from '#io/kube/api-failure.ts';
@@ -13,11 +15,11 @@ export interface SendingChanges {
   readonly rights: Rights;
   readonly rows: ClusterRows;
   readonly timers: Timers;
-  /** Aborts when the page is gone. */
+  /** Aborted when the client disconnects. */
   readonly signal: AbortSignal;
 }
 
-/** Answers `GET /api/changes`: sends rows until the page is gone or its token is no longer good. */
+/** Streams until the client disconnects or its token is no longer valid. */
 export async function sendChanges(
   response: ServerResponse,
   query: URLSearchParams,

@@ -1,20 +1,22 @@
+// Buffers the row changes of one topic, such as Workflows, for one connected browser, and filters them by the user's
+// permissions. `RowStream` takes the events to send from it.
 import type { Topic } from '../../messages.ts';
 import type { Scope } from '../callers/rights.ts';
 import type { ClusterRows, RowChange } from './cluster-rows.ts';
 
-/** The most rows of one event: a page then shows the first of them soon. */
+/** Maximum number of rows in one event of a snapshot, so that the page can show the first rows early. */
 const partRows = 2_000;
-/** With so many more changes than rows that wait for a slow page, it gets all rows again instead. */
+/** If the pending changes of a slow client outnumber the rows by more than this, it gets a new snapshot instead. */
 const maxMoreThanRows = 4_000;
 
 type Rows = Pick<ClusterRows, 'list' | 'size'>;
 
-/** What one page has yet to hear of a topic. It holds no more than one list of rows, however slow the page is. */
+/** Keeps only the latest change of each row, so its size is bounded however slow the client is. */
 export class TopicChanges {
   readonly #topic: Topic;
   readonly #rows: Rows;
   readonly #waiting = new Map<string, RowChange>();
-  /** The rest of the whole list, while it is being sent. */
+  /** The unsent remainder of the snapshot that is being sent. */
   #parts: readonly string[] = [];
   #isWholeDue = true;
   #scope: Scope = { isWhole: false, namespaces: new Set() };
@@ -26,12 +28,15 @@ export class TopicChanges {
     this.#rows = rows;
   }
 
-  /** Whether rows came of a namespace of which it is not known whether the caller may see it. */
+  /** Whether rows have arrived from a namespace for which the user's permission has not been checked. */
   get hasUnknown(): boolean {
     return this.#hasUnknown;
   }
 
-  /** `reviewed` are the namespaces that the scope speaks of. Undefined if the page wants to know of no others. */
+  /**
+   * `reviewed` lists the namespaces that were checked for this scope. Undefined if the client is interested in no
+   * others.
+   */
   setScope(scope: Scope, reviewed: readonly string[] | undefined): void {
     if (!isSame(scope, this.#scope)) this.#isWholeDue = true;
     this.#scope = scope;
@@ -39,7 +44,7 @@ export class TopicChanges {
     this.#hasUnknown = false;
   }
 
-  /** Returns whether this concerns the page. */
+  /** Records a change. Returns whether the stream has something to do. */
   note(change: RowChange): boolean {
     if (!this.#isVisible(change.namespace)) {
       this.#hasUnknown ||= this.#reviewed?.has(change.namespace) === false;
@@ -51,7 +56,7 @@ export class TopicChanges {
     return true;
   }
 
-  /** The next event for the page, as JSON text of a `Change`. Undefined when it knows everything. */
+  /** The next event for the client, as the JSON of a `Change`. Undefined if the client is up to date. */
   next(): string | undefined {
     if (this.#isWholeDue) return this.#beginAgain();
     if (this.#parts.length > 0) return this.#nextPart(false);

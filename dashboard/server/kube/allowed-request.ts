@@ -1,11 +1,13 @@
+// The allowlist for the dashboard's proxy to the Kubernetes API: which methods, paths, query parameters and patch
+// fields it forwards. Everything else is rejected, even if the user's RBAC would permit it.
 import { jsonIn, objectOf } from '#core/base/json-fields.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 
-/** What the page asks of the Kubernetes API. */
+/** A request from the page to the Kubernetes API. */
 export interface AskedRequest {
   readonly method: string;
-  /** Below `/k8s`, as `plainPath` returns it. */
+  /** The path below `/k8s`, as `plainPath` returns it. */
   readonly path: string;
   readonly query: URLSearchParams;
 }
@@ -53,7 +55,10 @@ const rules: readonly Rule[] = [
   { methods: ['PATCH', 'DELETE'], path: paths(`${data}(?:/${name})?`), parameters: [...selecting, ...writing] },
 ];
 
-/** Encodes every name of a path in one way. Undefined if one of them could lead elsewhere. */
+/**
+ * Re-encodes each segment of a path canonically. Undefined if a segment could escape the path, such as `..` or one with
+ * an encoded slash.
+ */
 export function plainPath(path: string): string | undefined {
   try {
     const names = path.slice(1).split('/').map(decodeURIComponent);
@@ -65,7 +70,7 @@ export function plainPath(path: string): string | undefined {
   }
 }
 
-/** Whether the dashboard passes a request on. Whatever is not on the list is refused, also what the caller may do. */
+/** Checks a request's method, path and query parameters against the allowlist. */
 export function judgeRequest({ method, path, query }: AskedRequest): Verdict {
   const rule = rules.find((each) => each.methods.includes(method) && each.path.test(path));
   if (rule === undefined)
@@ -75,7 +80,10 @@ export function judgeRequest({ method, path, query }: AskedRequest): Verdict {
   return { isAllowed: false, why: `the dashboard does not pass on the parameter ${unknown}` };
 }
 
-/** What of a body is not passed on: of an existing object, only `spec` may change. Undefined if the body is fine. */
+/**
+ * Checks that a patch of an Arpeggio object changes only `spec`. Returns the reason for rejecting it, or undefined if
+ * it is allowed.
+ */
 export function refusedChange(method: string, path: string, body: string): string | undefined {
   if (method !== 'PATCH' || !path.startsWith(`/apis/${apiVersion}/`)) return undefined;
   const patch = objectOf(jsonIn(body));

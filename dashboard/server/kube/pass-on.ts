@@ -1,3 +1,5 @@
+// The dashboard server's proxy to the Kubernetes API. It forwards allowlisted requests below `/k8s` with the user's own
+// token, so the user's RBAC applies, and streams the response back.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { pipeline } from 'node:stream/promises';
 import { ApiFailure } from '#io/kube/api-failure.ts';
@@ -9,13 +11,13 @@ import { judgeRequest, plainPath, refusedChange } from './allowed-request.ts';
 export interface PassingOn {
   readonly forwarder: Pick<Forwarder, 'send'>;
   readonly token: string;
-  /** Aborts when the page is gone. */
+  /** Aborted when the client disconnects. */
   readonly signal: AbortSignal;
 }
 
 const json = 'application/json';
 
-/** Passes a request below `/k8s` on to the Kubernetes API, as the caller, if it is on the list. */
+/** Forwards one request. Redirects are not followed. */
 export async function passOn(
   request: IncomingMessage,
   response: ServerResponse,
@@ -29,7 +31,7 @@ export async function passOn(
     throw new ApiFailure('BadGateway', 'the Kubernetes API answered with a redirect, which is not followed');
   }
   response.writeHead(answer.statusCode, {
-    // Never what the other side says: a log is text even if it looks like a page.
+    // Never copy the upstream content type: a log must be served as plain text even if it looks like HTML.
     'content-type': isLog && answer.statusCode === 200 ? 'text/plain; charset=utf-8' : json,
     ...(isLog ? { 'x-accel-buffering': 'no' } : {}),
     ...pick(answer.headers, ['retry-after', 'warning']),
@@ -38,7 +40,7 @@ export async function passOn(
   await pipeline(answer.body, response, { signal });
 }
 
-/** Throws `ApiFailure` if the request is not on the list. */
+/** Throws `ApiFailure` if the request is not on the allowlist, or is a cross-origin write. */
 async function allowedRequest(
   request: IncomingMessage,
   { pathname, searchParams: query }: URL,

@@ -1,3 +1,4 @@
+// Converts a WorkerPool to the compact row that the dashboard's server streams to browsers.
 import { defined } from '#core/base/defined.ts';
 import type { WorkerPool, WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import { failedEntries } from '#core/why/beat-trouble.ts';
@@ -25,7 +26,7 @@ export function poolRow(pool: WorkerPool): PoolRow {
 function seenOf({ metadata, spec, status = {} }: WorkerPool): PoolSeen {
   const { queues, paused, autoscaling } = spec;
   const { conditions, replicas, readyReplicas, slots, ahead, keyRulesVersion } = status;
-  // The other entries change with each run, and no list shows them.
+  // Include only the beat entries that failed. The others change with every run, and no list shows them.
   const failed = failedEntries(status.beat);
   const beat = failed.length === 0 ? undefined : { entryCount: failed.length, entries: [...failed] };
   return {

@@ -1,3 +1,4 @@
+// Converts a TaskQueue to the compact row that the dashboard's server streams to browsers.
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { perSecondOf } from '#core/traffic/queue-flow.ts';
@@ -27,7 +28,10 @@ export function queueRow(queue: TaskQueue): QueueRow {
   };
 }
 
-/** Routes can be long, and the row is sent with each new count. So they are there only while they conflict. */
+/**
+ * The fields that the page needs to diagnose problems. Routes are included only while they conflict, because they can
+ * be long and the row is resent whenever a count changes.
+ */
 function seenOf({ metadata, spec, status = {} }: TaskQueue): QueueSeen {
   const { connection, queueName, paused, maxInFlight, rateLimit, etaWaitsIn, canvases, perKey, unique } = spec;
   const routes = conditionOf({ status }, 'Ready')?.reason === 'RouteConflict' ? spec.routes : undefined;

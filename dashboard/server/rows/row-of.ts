@@ -1,3 +1,5 @@
+// Helpers for converting Kubernetes objects to the rows of the dashboard's lists: the common metadata fields, short
+// messages and conditions.
 import { cutText } from '#core/base/cut-text.ts';
 import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
@@ -5,7 +7,7 @@ import type { ObjectMetadata } from '#core/resources/object-metadata.ts';
 import type { QueueSeen } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 
-/** What every row says of its object. */
+/** The fields that every row has. */
 export interface Named {
   readonly uid: string;
   readonly namespace: string;
@@ -24,7 +26,7 @@ export function identityOf({ name, namespace, deletionTimestamp }: ObjectMetadat
 
 const mostCharacters = 400;
 
-/** One line that a row has room for. Undefined if there is nothing to say. */
+/** Reduces a text to one line that is short enough for a row. Undefined if it is empty. */
 export function sentenceOf(text: string | undefined): string | undefined {
   return text === undefined || text === '' ? undefined : cutText(plainLine(text), mostCharacters);
 }
@@ -35,12 +37,12 @@ interface Condition {
   readonly message?: string | undefined;
 }
 
-/** Whether the object says so of itself. False while it says nothing. */
+/** Whether the condition of this type is `True`. An absent condition counts as false. */
 export function isTrue(conditions: readonly Condition[] | undefined, type: string): boolean {
   return conditions?.some((each) => each.type === type && each.status === 'True') === true;
 }
 
-/** What the first condition says that does not hold, of these or of all. */
+/** The message of the first condition that is `False`. `types` restricts which conditions count. */
 export function troubleOf(conditions: readonly Condition[] | undefined, types?: readonly string[]): string | undefined {
   const isAsked = ({ type }: Condition): boolean => types?.includes(type) ?? true;
   return conditions?.find((each) => isAsked(each) && each.status === 'False')?.message;

@@ -1,3 +1,5 @@
+// Defines which Kubernetes resource each of the dashboard's topics watches, and creates the reflector (list and watch)
+// that caches its objects as rows.
 import type { Log } from '#core/base/log.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { workerSelector } from '#core/resources/worker-labels.ts';
@@ -13,7 +15,7 @@ import { queueRow } from './queue-row.ts';
 import { workerRow } from './worker-row.ts';
 import { workflowRow } from './workflow-row.ts';
 
-/** What is kept of an object: its row, as it is sent to pages. */
+/** What is cached for an object: its row, as the JSON that is sent to browsers. */
 export interface ShownObject extends KubeObject {
   readonly rowText: string;
 }
@@ -27,10 +29,10 @@ interface Source {
   readonly rowOf: (object: KubeObject) => object;
 }
 
-/** Where the rows of each topic come from. A caller sees those of the resource that he may list. */
+/** The source of each topic's rows. A user sees the rows of the resources that they may list. */
 export const sources: Readonly<Record<Topic, Source>> = {
   workflows: {
-    // Rows contain no numbers of users, so the faster way of parsing will do.
+    // Rows contain no user-supplied numbers, so the faster parser, which does not preserve their digits, is enough.
     resource: { ...resources.workflows, keepsNumberText: false },
     rowOf: (object) => workflowRow(object as unknown as Workflow),
   },
@@ -49,7 +51,10 @@ export interface ClusterOptions {
   readonly log: Log;
 }
 
-/** Follows the objects of one topic. Of each it keeps only the row: 10,000 Workflows then need a few megabytes. */
+/**
+ * Creates the reflector for one topic. It caches only the row of each object, so 10,000 Workflows need only a few
+ * megabytes.
+ */
 export function followTopic(topic: Topic, { client, watchNamespaces: namespaces, log }: ClusterOptions): RowReflector {
   const { resource, labelSelector, rowOf } = sources[topic];
   return new Reflector<ShownObject>({

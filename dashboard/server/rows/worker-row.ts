@@ -1,3 +1,5 @@
+// Converts a worker pod to the compact row that the dashboard's server streams to browsers, including why the pod is
+// not running or how its container last ended.
 import { defined } from '#core/base/defined.ts';
 import { poolLabel } from '#core/resources/worker-labels.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -48,7 +50,7 @@ function phaseOf({ metadata, status }: WorkerPod): string {
   return metadata.deletionTimestamp === undefined ? (status?.phase ?? 'Unknown') : 'Stopping';
 }
 
-/** An injected container may come first in the list. */
+/** Finds the worker container by name, because an injected sidecar may come first in the list. */
 function containerOf({ status }: WorkerPod): Container {
   const all = status?.containerStatuses ?? [];
   return all.find(({ name }) => name === 'worker') ?? all[0] ?? { name: '' };
@@ -61,7 +63,7 @@ function whyOf({ status }: WorkerPod, container: Container): string | undefined 
 function troubleIn({ state, lastState }: Container): string | undefined {
   const waiting = state?.waiting;
   const ended = state?.terminated ?? lastState?.terminated;
-  // A container that crashes again and again says only that it waits. How it ended tells more.
+  // A container in CrashLoopBackOff reports only that it is waiting. Its last termination is more informative.
   if (waiting !== undefined && waiting.reason !== 'CrashLoopBackOff') return said(waiting);
   return ended === undefined ? undefined : endText(ended);
 }

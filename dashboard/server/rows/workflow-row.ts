@@ -1,3 +1,5 @@
+// Converts a Workflow to the compact row of the dashboard's list. The server streams these rows to browsers, and the
+// page builds them for CanvasRuns.
 import { defined } from '#core/base/defined.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -7,7 +9,7 @@ import { whyWorkflow } from '#core/why/why-workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { namedAs, sentenceOf } from './row-of.ts';
 
-/** Labels beyond these are not shown in lists: an object may have thousands. */
+/** Maximum number of labels in a row. An object can have thousands. */
 const mostLabels = 20;
 
 export function workflowRow(workflow: Workflow): WorkflowRow {

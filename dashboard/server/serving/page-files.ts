@@ -1,3 +1,4 @@
+// Serves the dashboard's static files (HTML, JavaScript, CSS) from memory, with gzip and ETags.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -23,7 +24,7 @@ const types: Readonly<Record<string, string>> = {
   '.txt': 'text/plain; charset=utf-8',
 };
 
-/** Reads the built page into memory. Files of other types, such as source maps, are left out. */
+/** Loads the built files into memory. Files of other types, such as source maps, are omitted. */
 export function readPageFiles(folder: string): PageFiles {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
   const files = names.flatMap((name) => {
@@ -36,7 +37,7 @@ export function readPageFiles(folder: string): PageFiles {
   return new Map(files);
 }
 
-/** Sends a file of the page. Returns false if there is none at this path. */
+/** Sends the static file at this path. Returns false if there is none. */
 export function sendPageFile(
   files: PageFiles,
   path: string,
@@ -45,7 +46,7 @@ export function sendPageFile(
 ): boolean {
   const file = files.get(path === '/' ? '/index.html' : path);
   if (file === undefined) return false;
-  // The browser asks each time whether it still has the right file, so an update shows at once.
+  // The browser revalidates on every load, so an upgrade takes effect immediately.
   response.setHeader('cache-control', 'no-cache');
   response.setHeader('etag', file.tag);
   response.setHeader('vary', 'accept-encoding');

@@ -1,3 +1,5 @@
+// The top-level HTTP handler of the dashboard's server. It sets the security headers, routes the request, and converts
+// any error to a Kubernetes-style Status response.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Log } from '#core/base/log.ts';
 import { ApiFailure } from '#io/kube/api-failure.ts';
@@ -6,7 +8,7 @@ import { route, type ServerParts } from './routes.ts';
 import { securityHeaders } from './security-headers.ts';
 import { sendJson } from './send-json.ts';
 
-/** Answers one request, whatever happens. */
+/** Handles one request, and never rejects. */
 export async function respond(
   request: IncomingMessage,
   response: ServerResponse,
@@ -23,7 +25,7 @@ export async function respond(
     const failure = failureOf(error);
     const path = request.url?.split('?')[0];
     if (failure.code >= 500) log.warn({ err: error, method: request.method, path }, 'a request failed');
-    // Half an answer cannot be taken back. Ending the connection tells the page that the rest is missing.
+    // A partial response cannot be retracted. Closing the connection shows the client that it is incomplete.
     if (response.headersSent) response.destroy();
     else sendJson(response, failure.code, failure.toStatus());
   }

@@ -1,3 +1,5 @@
+// Routes the requests of the dashboard's server: static files, `/api/session`, `/api/changes`, and the Kubernetes proxy
+// below `/k8s`. Everything except the static files requires a valid token.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ApiFailure } from '#io/kube/api-failure.ts';
 import type { Forwarder } from '#io/kube/forwarder.ts';
@@ -10,7 +12,7 @@ import { sendJson } from './send-json.ts';
 import { type SessionSources, sessionOf } from './session.ts';
 import type { StreamPlaces } from './stream-places.ts';
 
-/** Everything that answers are made from. */
+/** The dependencies of all handlers. */
 export interface ServerParts extends Omit<SendingChanges, 'signal'>, SessionSources {
   readonly files: PageFiles;
   readonly signIn: SignIn;
@@ -25,7 +27,7 @@ interface Exchange {
   readonly response: ServerResponse;
   readonly url: URL;
   readonly known: SignedIn;
-  /** Aborts when the page is gone. */
+  /** Aborted when the client disconnects. */
   readonly signal: AbortSignal;
 }
 
@@ -44,7 +46,7 @@ const toKubernetes: Route = ({ request, response, url, known: { caller, token },
     passOn(request, response, url, { forwarder: parts.forwarder, token, signal }),
   );
 
-/** Finds who answers. Only the files of the page are for everybody; all else needs a token first. */
+/** Finds the handler for a request, authenticates the user, and calls the handler. */
 export async function route(
   request: IncomingMessage,
   response: ServerResponse,
@@ -72,7 +74,7 @@ function authorizationOf({
     : authorization;
 }
 
-/** Answers that take long have a limit for each user. */
+/** Runs a handler under the limit on open requests for each user, because streams can stay open for a long time. */
 async function inPlace({ caller }: SignedIn, { places }: ServerParts, answer: () => Promise<void>): Promise<void> {
   const leave = places.take(caller.user);
   try {

@@ -1,12 +1,13 @@
+// CSRF protection for the writes that the dashboard's server proxies to Kubernetes.
 import type { IncomingHttpHeaders } from 'node:http';
 import { ApiFailure } from '#io/kube/api-failure.ts';
 
 /**
- * Refuses a write that a page of another site makes a browser send. Without cookies none could carry a token, but a front
- * proxy may add one to whatever comes.
+ * Rejects a write that a page on another site makes the browser send. The dashboard uses no cookies, so such a request
+ * normally has no token, but an authenticating proxy may add one to every request.
  */
 export function requireSameOrigin({ origin, host, 'sec-fetch-site': site }: IncomingHttpHeaders): void {
-  // A browser says itself where the page is from, also if a proxy has changed the host.
+  // Prefer `Sec-Fetch-Site`, which the browser sets, because it stays correct when a proxy rewrites the host.
   if (site !== undefined && site !== 'same-origin') throw refusal();
   if (site === undefined && origin !== undefined && hostOf(origin) !== host) throw refusal();
 }

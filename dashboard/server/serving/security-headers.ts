@@ -1,3 +1,5 @@
+// The HTTP security headers, including the Content Security Policy, that the dashboard's server sets on every response.
+
 const policy = [
   "default-src 'none'",
   "script-src 'self'",
@@ -10,7 +12,7 @@ const policy = [
   "require-trusted-types-for 'script'",
 ];
 
-/** What every response has: browsers then run nothing but the page's own scripts, and guess no types. */
+/** Browsers then run only the page's own scripts, and do not sniff content types. */
 export const securityHeaders: Readonly<Record<string, string>> = {
   'content-security-policy': policy.join('; '),
   'x-content-type-options': 'nosniff',

@@ -1,3 +1,5 @@
+// Builds the response to the dashboard's `GET /api/session`: the user's name, the namespaces that they may see, and
+// those in which they may change each kind of object.
 import { dataApiGroup } from '#core/resources/queue-contents/data-api-group.ts';
 import type { Caller } from '#io/kube/caller.ts';
 import type { Session, Topic } from '../../messages.ts';
@@ -26,7 +28,9 @@ const changes: Readonly<Record<keyof NonNullable<Session['mayChange']>, Right>> 
   letters: { group: dataApiGroup, resource: 'deadletters', verb: 'patch' },
 };
 
-/** Who the caller is, and where he may look. Namespaces without any of our objects are left out, except his own. */
+/**
+ * The candidates are the namespaces that have Arpeggio objects, the watched namespaces, and a service account's own.
+ */
 export async function sessionOf(caller: Caller, sources: SessionSources): Promise<Session> {
   const { rows, rights, watchNamespaces, version } = sources;
   const [, home] = /^system:serviceaccount:([^:]+):/.exec(caller.user) ?? [];
@@ -37,7 +41,7 @@ export async function sessionOf(caller: Caller, sources: SessionSources): Promis
     return among.filter((name) => namespaces.has(name));
   };
   const seen = new Set((await Promise.all(topics.map((topic) => allowed(rightToSee(topic), candidates)))).flat());
-  // Nobody is offered to change what he does not see.
+  // Actions are offered only in namespaces that the user can see.
   const namespaces = candidates.filter((name) => seen.has(name));
   const mayChange = await Promise.all(
     Object.entries(changes).map(async ([kind, right]) => [kind, await allowed(right, namespaces)] as const),

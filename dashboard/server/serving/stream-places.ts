@@ -3,12 +3,15 @@ import { ApiFailure } from '#io/kube/api-failure.ts';
 const mostOfOneUser = 50;
 const mostOfAll = 2_000;
 
-/** Limits how many streams are open at once, of rows and of logs. */
+/**
+ * Limits the open change streams and proxied requests, such as logs, of the dashboard's server: for each user, and in
+ * total.
+ */
 export class StreamPlaces {
   readonly #byUser = new Map<string, number>();
   #all = 0;
 
-  /** Throws `TooManyRequests` if there is no place. The returned function gives it back. */
+  /** Acquires a permit, and returns the function that releases it. Throws `TooManyRequests` if a limit is reached. */
   take(user: string): () => void {
     const mine = this.#byUser.get(user) ?? 0;
     if (mine >= mostOfOneUser || this.#all >= mostOfAll) {

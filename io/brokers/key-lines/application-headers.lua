@@ -1,5 +1,6 @@
--- The part of `open-lines.lua` that compares the application's own headers. Multi-tenant apps carry the tenant in one,
--- so calls whose headers differ must not share an outcome. `core/traffic/ignored-headers.ts` lists those that do not count.
+-- Part of `open-lines.lua`: compares the application's own message headers for deduplication (`unique`). Multi-tenant
+-- apps carry the tenant in a header, so calls whose headers differ must not share an outcome.
+-- `core/traffic/ignored-headers.ts` lists the headers that are not compared.
 
 local function isProtocolHeader(name)
   return string.find(' PROTOCOL_HEADERS ', ' ' .. name .. ' ', 1, true) ~= nil and not string.find(name, ' ', 1, true)
@@ -15,8 +16,8 @@ local function isIgnoredHeader(name, rule)
   return false
 end
 
--- Celery keeps an app's stamps in the header `stamps`, and some libraries repeat their headers in `headers`. In those, a name
--- such as `group` is the application's.
+-- Celery keeps an app's stamps in the header `stamps`, and some libraries repeat their headers in `headers`. Inside
+-- those two, a name such as `group` belongs to the application, not to the protocol.
 local function collectHeaders(headers, rule, found, isNested)
   local isIgnored = isNested and {} or rule.isIgnored
   for name, value in pairs(headers) do
@@ -33,7 +34,8 @@ local function collectHeaders(headers, rule, found, isNested)
   return found
 end
 
--- One line for each application header: the digest of its value, and its name as JSON. Nil if the message has none.
+-- Returns one line of text for each application header: the digest of its value, and its name as JSON. Nil if the
+-- message has none.
 local function applicationHeadersOf(message, rule)
   rule.isIgnored = rule.isIgnored or {}
   local found = collectHeaders(message.headers, rule, {})
@@ -45,7 +47,8 @@ local function applicationHeadersOf(message, rule)
   return found[1] and table.concat(found, '\n')
 end
 
--- The name of a header in which two results of `applicationHeadersOf` differ: the first by name, so that status is stable.
+-- Returns the name of a header in which two results of `applicationHeadersOf` differ. It picks the first by name, so
+-- that status is stable.
 local function differingHeader(one, other)
   local first
   for _, pair in ipairs({{one or '', other or ''}, {other or '', one or ''}}) do

@@ -1,12 +1,14 @@
--- The part of `open-lines.lua` that keeps the messages of suspended Workflows from their turns. Workflows park thousands
--- of steps, so sending no more would stop nothing.
+-- Part of `open-lines.lua`: takes the parked messages of suspended Workflows out of their per-key queues, and restores
+-- them later. A Workflow may have parked thousands of steps, so merely sending no new ones would not suspend it.
 --
---   aside   a sorted set: marks that have left their line, by the millisecond at which they go back to their place in it.
---           The operator renews that time, so nothing stays here for a run that it no longer drives
+--   aside: a sorted set of the entry ids (`mark`) that were set aside, scored by the millisecond at which they return
+--   to their old position. The operator keeps extending that time, so nothing stays here for a run that it no longer
+--   drives.
 
 local aside = base .. 'aside'
 
--- The score in its line of a message that waits for nothing but its turn, and its group if it is a survivor.
+-- For a message that belongs in its per-key queue, returns its score there, and its deduplication group if it is a
+-- primary.
 local function placeOf(entry)
   if not entry.call then return tonumber(call('ZSCORE', order, entry.mark)) end
   local group = groupOf(entry.call) or {}
@@ -18,7 +20,7 @@ local function isAwaited(name, group)
   return call('EXISTS', setOf(group.waiting)) == 1 or not group.isOrdered and familyOf(name, group)
 end
 
--- Under `strictOrder` a message waits in its family instead of a line. Returns whether this one does.
+-- Under `strictOrder` a message waits in its exclusion group instead of a per-key queue. Returns whether this one does.
 local function setAsideInFamily(entry, isAside)
   local group = groupOf(entry.call)
   local waiting = group and group.isOrdered and group.waiting
@@ -30,7 +32,8 @@ local function setAsideInFamily(entry, isAside)
   return true
 end
 
--- A survivor for which others wait stays in its line, and an equal call that comes later puts it back there.
+-- A primary for which other calls wait is not set aside. If an equal call arrives later, the primary returns to its
+-- per-key queue.
 function lines.setAside(mark, forMs)
   if not call('ZSCORE', aside, mark) and not setAsideInFamily(entryOf(mark), true) then
     local entry = entryOf(mark)
@@ -48,7 +51,7 @@ function lines.putBack(mark)
   if score then lineUp(entry.key, mark, score) end
 end
 
--- Puts back so many at most whose time is over. Returns whether there may be more.
+-- Restores up to the given number of messages whose time has expired. Returns whether there may be more.
 function lines.putBackDue(mostMarks)
   local marks = call('ZRANGEBYSCORE', aside, '-inf', digits(now), 'LIMIT', 0, mostMarks)
   for _, mark in ipairs(marks) do lines.putBack(mark) end

@@ -1,12 +1,13 @@
--- Finds messages in the lines of a queue by their ids.
+-- Finds, removes or sets aside the parked messages of a keyed queue by task id.
 --
--- ARGV: the prefix of the keys, the queue, `Find`, `Discard` or a number, and the ids.
--- Returns the ids that have a message there. `Discard` returns an id for each message that it has removed, and removes
--- `MESSAGES_A_CALL` at most. A number sets the messages aside for so many milliseconds, and 0 puts them back (`aside.lua`).
+-- ARGV: the key prefix, the queue, an action, and the ids. The actions:
+-- - `Find` returns the ids that have a parked message.
+-- - `Discard` removes up to `MESSAGES_A_CALL` messages, and returns an id for each.
+-- - A number sets the messages aside for that many milliseconds, and 0 restores them (`aside.lua`).
 
 --include open-lines.lua
 
--- So many messages of one id are set aside at most.
+-- Maximum number of messages with the same id that are set aside.
 local MAX_NAMESAKES = 8
 
 local prefix, queue, discards, found = ARGV[1], ARGV[2], ARGV[3] == 'Discard', {}

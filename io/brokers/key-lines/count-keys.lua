@@ -1,8 +1,11 @@
--- Counts the messages of some keys of a queue.
+-- Counts the waiting and running messages of a keyed queue by key. Each call scans one batch of keys, and changes
+-- nothing.
 --
--- ARGV: the prefix of the keys, the queue, and from the second call on the cursors that the call before returned.
--- Returns the cursors, of which `-` has ended; `[key, messages in its line, running]` for some keys; and
--- `[name, key, survivors outside of the line, merged messages]` for some calls. A key or a call may come twice.
+-- ARGV: the key prefix, the queue, and from the second call on the cursors that the previous call returned.
+-- Returns three lists. A key or a call may appear twice.
+-- - The cursors. `-` means that a scan has ended.
+-- - `[key, messages in its per-key queue, running]` for some keys.
+-- - `[name, key, primaries outside the per-key queue, duplicates]` for some deduplicated calls.
 
 --include read-parked.lua
 
@@ -26,7 +29,8 @@ local function countCall(name, text)
   if outside + merged > 0 then calls[#calls + 1] = {name, parked.lines.plainKeyOf(group.key), outside, merged} end
 end
 
--- A scan may miss a key that changes its seat meanwhile. Those with many messages are found by their messages too.
+-- A scan may miss a key that moves between the round-robin sets meanwhile. Sampling the messages also finds the keys
+-- that have many.
 if not ARGV[3] then
   countKey('')
   countKey('?')

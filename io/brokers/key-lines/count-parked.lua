@@ -1,6 +1,8 @@
--- Counts the parked messages of a queue. ARGV: the prefix of the keys, the queue.
--- Returns nothing if it has neither lines nor rules for them. Otherwise returns how many are parked, how many were ever
--- merged, and 1 if no more may come from RabbitMQ.
+-- Counts the parked messages of a keyed queue, which wait in its per-key queues in Redis.
+--
+-- ARGV: the key prefix, the queue.
+-- Returns nil if the queue has neither per-key queues nor key rules. Otherwise returns the number of parked messages,
+-- the number of duplicates merged so far, and 1 if the size limit allows no more messages from RabbitMQ.
 
 --include read-parked.lua
 

@@ -1,15 +1,16 @@
--- Tells the lines of a queue that a survivor has ended for good. A worker calls it before it stores the result: whoever
--- has seen that result and calls the task again must not be merged into the run that is over.
+-- Records that the primary of a deduplicated (`unique`) call has ended permanently, so that its duplicates get its
+-- outcome. A worker calls this script before it stores the result: a client that has seen that result and calls the
+-- task again must not be merged into the finished call.
 --
--- ARGV: the prefix of the keys, the header `UNIQUE_HEADER` of the message, its id, and one of these:
---   Ended           it has an outcome, which is worth making only if merged messages wait for it
---   Outcome, text   that outcome (`core/celery/merged-call.ts`)
---   Unshared, text  it has done its work or passed it on, but its outcome cannot be shared. With `First` a merged message
---                   runs in its place. With `Last` that would undo newer work, so they end with the text, a failure
---   Gone            it has not done its work: it was revoked or has expired. A merged message runs in its place
---   Replaced        it has not ended, but is about to send its replacement, whose tasks report the end
---   Cancelled       a member of a chord in its replacement was revoked. Its end, when it comes, counts as `Gone`
--- Returns `Wanted` if the worker has to call again with a text, and otherwise `Done`. A repeated call changes nothing.
+-- ARGV: the key prefix, the message's header `UNIQUE_HEADER`, its id, and one of these:
+-- - `Ended`: it has an outcome. The worker serializes that only if duplicates wait for it.
+-- - `Outcome`, text: that outcome (`core/celery/merged-call.ts`).
+-- - `Unshared`, text: it has done its work or passed it on, but its outcome cannot be shared. With `First` a duplicate
+--   runs instead. With `Last` that would undo newer work, so the duplicates end with the text, which is a failure.
+-- - `Gone`: it has not done its work, because it was revoked or has expired. A duplicate runs instead.
+-- - `Replaced`: it has not ended, but is about to send its replacement, whose tasks report the end.
+-- - `Cancelled`: a member of a chord in its replacement was revoked. Its later end counts as `Gone`.
+-- Returns `Wanted` if the worker must call again with a text, and otherwise `Done`. The script is idempotent.
 
 --include open-lines.lua
 
@@ -17,7 +18,8 @@ local prefix, header, id, how, outcome = unpack(ARGV)
 local name, queue = string.match(header, '^(%x+) (.+)')
 if not name then return 'Done' end
 
--- Most survivors have no equal call. To open the lines would cost several times as much as to forget such a one.
+-- Fast path: most primaries have no duplicate. Opening the per-key queues would cost several times as much as deleting
+-- such a group directly.
 local base = prefix .. 'LINES_KEY' .. queue .. '$'
 local group = cjson.decode(redis.call('HGET', base .. 'calls', name) or '{}')
 local alone = how ~= 'Replaced' and how ~= 'Cancelled' and not group.waiting and not group.family and group.running

@@ -1,9 +1,11 @@
--- The part of `open-lines.lua` that runs related groups of `unique.lua` one at a time. A family is either equal calls
--- whose application headers differ, or with `strictOrder` all calls of one key. Only its owner may be in a line or run.
+-- Part of `open-lines.lua`: makes related deduplication groups (`unique.lua`) run one at a time. An exclusion group
+-- (`family` in keys and fields) consists of equal calls whose application headers differ, or with `strictOrder` of all
+-- calls of one key. Only its owner, one of its deduplication groups, may be in a per-key queue or run.
 --
---   family$<name>  a sorted set: the names of its groups. The owner has the score -1, a group that is due has the score of
---                  its waiting message, and any other has +inf. A family of equal calls is named after its first group
---   families       a sorted set: these names, by the millisecond of their latest check
+-- - family$<name>: a sorted set of the names of its deduplication groups. The owner has the score -1, a group that is
+--   due has the score of its waiting message, and any other has +inf. An exclusion group of equal calls is named after
+--   its first member.
+-- - families: a sorted set of the names of all exclusion groups, scored by the millisecond of their latest check.
 
 local OWNER = -1
 local families = base .. 'families'
@@ -14,10 +16,11 @@ local function hasFamily(name)
   return hasFamilies and call('EXISTS', base .. 'family$' .. name) == 1
 end
 
--- The name and score of the group that runs next, or is the owner already.
+-- Returns the name and score of the deduplication group that is the owner, or that runs next.
 local function headOf(family) return firstIn(base .. 'family$' .. family) end
 
--- Stores the score of a group, or removes the group if `score` is nil. Returns the group that is to become the owner.
+-- Stores the score of a deduplication group, or removes the group if `score` is nil. Returns the group that is to
+-- become the owner.
 local function updateFamily(family, name, score)
   local set = base .. 'family$' .. family
   if score then call('ZADD', set, score, name) else call('ZREM', set, name) end

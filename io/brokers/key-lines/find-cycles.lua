@@ -1,19 +1,21 @@
--- Finds running tasks that block one of their own descendants: a parked message names the task as its parent or root, and
--- cannot start before that task has ended. If the task waits for that message, both wait for ever. Changes nothing.
+-- Detects possible deadlocks in a keyed queue: running tasks that block one of their own descendants. A parked message
+-- names the task as its parent or root, and cannot start before that task has ended. If the task waits for that
+-- message, both wait forever. The script changes nothing.
 --
--- ARGV: the prefix of the keys, the queue.
+-- ARGV: the key prefix, the queue.
 -- Returns a few `[rule, id of the running task, id of the waiting one]`. The search is bounded, and may miss some.
 
 --include read-parked.lua
 
 local MAX_CYCLES, MAX_WORKERS, MAX_HOLDERS, MAX_BLOCKED_KEYS = 5, 500, 2000, 50
--- For all keys together, for one set of merged messages, and for one family (`families.lua`).
+-- Limits of the search: messages and bytes over all keys, duplicates of one primary, and members of one exclusion group
+-- (`families.lua`).
 local MAX_MESSAGES, MAX_BYTES, MAX_MERGED, MAX_FAMILY = 2000, 4 * 1024 * 1024, 20, 100
 
 local lines, call, cycles = openParked(ARGV[1], ARGV[2]).lines, redis.call, {}
 local base, messagesLeft, bytesLeft = lines.base, MAX_MESSAGES, MAX_BYTES
 
--- Returns the ids of the tasks that hold permits, by key, and the names of their groups of equal calls.
+-- Returns the ids of the tasks that hold permits, by key, and the names of their deduplication groups.
 local function readHolders()
   local idsByKey, groupNames, count = {}, {}, 0
   for _, worker in ipairs(call('ZRANGE', base .. 'workers', 0, MAX_WORKERS - 1)) do
@@ -30,7 +32,7 @@ local function readHolders()
   return idsByKey, groupNames
 end
 
--- For each of the ids, the first of these messages that descends from it.
+-- Returns, for each of the ids, the first of these messages that descends from it.
 local function descendantsOf(ids, marks)
   local wanted, found = {}, {}
   for _, id in ipairs(ids) do wanted[id] = true end
@@ -53,7 +55,8 @@ local function addCycle(rule, running, waiting)
   if waiting and #cycles < MAX_CYCLES then cycles[#cycles + 1] = {rule, running, waiting} end
 end
 
--- A key is stuck only if every holder of its permits has a descendant in its line. Any other holder will free a permit.
+-- A key is stuck only if every holder of its permits has a descendant in its per-key queue. Any other holder will free
+-- a permit.
 local function checkKey(key, ids, maxMessages)
   local found = descendantsOf(ids, call('ZRANGE', base .. 'line$' .. key, 0, maxMessages - 1))
   for _, id in ipairs(ids) do
@@ -64,7 +67,8 @@ end
 
 local function groupOf(name) return cjson.decode(call('HGET', base .. 'calls', name) or '{}') end
 
--- Equal calls end with the running one, or start after it. So do the other groups of its family.
+-- Equal calls end with the running one, or start after it. The other members of its exclusion group also have to wait
+-- for it.
 local function checkGroup(name)
   local group = groupOf(name)
   if not group.running then return end

@@ -1,6 +1,8 @@
--- The part of `open-lines.lua` that decides to which group of `unique.lua` a message belongs.
+-- Part of `open-lines.lua`: decides to which deduplication group (`unique.lua`) an incoming message belongs. Equal
+-- calls share a group only if their application headers are equal too.
 --
---   separated   a hash: a task → `<calls> <header>`: how many equal calls stayed separate since its last merge, and why
+--   separated: a hash, task → `<calls> <header>`. It says how many equal calls were not merged since the task's last
+--   merge, and which header differed.
 
 local separated = base .. 'separated'
 local SEPARATED_SECONDS = 86400
@@ -12,7 +14,8 @@ local function noteSeparated(task, header)
   call('EXPIRE', separated, SEPARATED_SECONDS)
 end
 
--- Whether a message continues the running survivor. Its headers may have changed on the way.
+-- Whether a message continues the running primary, as its retry or a part of its replacement. Its headers may have
+-- changed on the way.
 local function continues(group, message)
   local survivor = group and group.running
   if not survivor then return false end
@@ -27,8 +30,8 @@ local function firstNameInUse(names)
   return names[1]
 end
 
--- The first of equal calls is stored under the name that 0.4.0 computes, whatever its headers are, so that those workers
--- find its group.
+-- The first of several equal calls is stored under the name that version 0.4.0 computes, whatever its headers are, so
+-- that workers of that version find its group.
 local function findAmongEqualCalls(message, names, headers)
   local family, group = firstNameInUse(names)
   local isFamily = hasFamily(family)
@@ -42,8 +45,8 @@ local function findAmongEqualCalls(message, names, headers)
   return name, groupOf(name), {headers = headers, family = family, separatedBy = header}
 end
 
--- With `strictOrder` every message has a group, so that its key waits for its retries. A call that is not unique is alone
--- in it.
+-- With `strictOrder` every message has a group, so that its key waits for its retries. A call that is not unique is
+-- alone in its group.
 local function findInStrictOrder(message, key, names, headers)
   local family = redis.sha1hex('order' .. plainKeyOf(key))
   local owner = headOf(family)
@@ -55,12 +58,12 @@ local function findInStrictOrder(message, key, names, headers)
   if ownerGroup and ownerGroup.sharedName == names[1] then fields.separatedBy = differingHeader(ownerGroup.headers, headers) end
   for at, name in ipairs(names) do names[at] = headers and redis.sha1hex(name .. headers) or name end
   local name, group = firstNameInUse(names)
-  -- A group from before `strictOrder` was set has no headers in its name.
+  -- A group that was created before `strictOrder` was set has no headers in its name.
   if group and group.headers ~= headers then name, group = firstNameInUse({redis.sha1hex(name)}) end
   return name, group, fields
 end
 
--- Returns the name of the group, the group if it exists, and the fields that a new one gets. `names` are those of
+-- Returns the name of the group, the group if it exists, and the fields for a new one. `names` is the result of
 -- `callNamesOf`.
 local function findGroup(message, key, names, rule, isOrdered)
   local headers = names and applicationHeadersOf(message, rule)
@@ -68,7 +71,8 @@ local function findGroup(message, key, names, rule, isOrdered)
   if names then return findAmongEqualCalls(message, names, headers) end
 end
 
--- Makes a group that is not stored yet. The first group of its family may have been alone so far, and then becomes the owner.
+-- Creates a group without storing it. If the first group of its exclusion group was alone so far, that one becomes the
+-- owner.
 local function newGroup(key, fields, task)
   local first = not fields.isOrdered and fields.family and not hasFamily(fields.family) and groupOf(fields.family)
   if first then
@@ -80,7 +84,8 @@ local function newGroup(key, fields, task)
   return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered, sharedName = fields.sharedName}
 end
 
--- Adds to a `LinesReading` what shows that a rule does not do what its author meant.
+-- Adds the counters to a `LinesReading` that reveal a misconfigured rule: missing keys, and calls that headers kept
+-- separate.
 function lines.addRuleCounts(reading)
   reading.keyed, reading.missingKey = state.keyed > 0 and state.keyed or nil, state.missingKey > 0 and state.missingKey or nil
   local all = call('HGETALL', separated)

@@ -1,17 +1,20 @@
--- The part of `open-lines.lua` that gives workers their next messages, and says how many there are to give.
+-- Part of `open-lines.lua`: picks the next parked message for a worker that claims from a keyed queue, round-robin over
+-- the keys. It also estimates how many tasks could start, which the operator needs for scaling.
 
--- Merged messages go first, since they take no time. A flood of them does so only every other second.
+-- Duplicates whose outcome is known go first, since they take no time. A flood of them goes first only every other
+-- second.
 local MERGED_FIRST_MS = 1000
--- How soon a worker looks again while messages wait: a task of another worker may end, which wakes nobody.
+-- How soon a worker polls again, while messages wait and while none do. A task of another worker may end and free a
+-- permit, which wakes nobody.
 local WAITING_MS, EMPTY_MS = 250, 1000
--- One call passes so many seats at most that have nothing for the worker.
+-- Maximum number of round-robin entries that one call skips because they have nothing for this worker.
 local MOST_PASSED = 100
--- The demand of so many keys is counted. The others are taken to be like them.
+-- The number of keys whose demand is counted. The demand of the others is extrapolated.
 local COUNTED_KEYS = 100
 
--- Seats whose first message this worker may not run. They are taken again by `lines.finish`.
+-- The round-robin entries whose first message this worker may not run. `lines.finish` restores them.
 local passed, passedCount, refusesMerged = {}, 0, false
--- Messages without a key are in no order that must hold, so the worker gets those behind one that it may not run.
+-- Messages without a key have no guaranteed order, so the worker gets those behind one that it may not run.
 local passedWithoutKey = 0
 
 local function takeMerged(mayRun)
@@ -27,8 +30,8 @@ local function takeMerged(mayRun)
   return text
 end
 
--- Takes a message out of its line or its group, and hands it out like a merged one: at once, and counted by no limit.
--- The caller must make sure that no worker runs it.
+-- Takes a message out of its per-key queue or deduplication group, and dispatches it like a duplicate: immediately, and
+-- outside all limits. The caller must make sure that no worker runs it.
 function lines.expedite(mark, id)
   local entry = entryOf(mark)
   lines.remove(mark)
@@ -51,7 +54,7 @@ local function takeTurn(book, tag, mayRun)
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
       if lines.isDiscarded and lines.isDiscarded(entry.text) then
-        -- It costs its key no turn, no permit and no start.
+        -- A discarded message costs its key no round-robin position, no permit and none of its rate.
         call('ZADD', set, digits(seatScore), key)
         return lines.remove(entry.mark)
       end
@@ -74,9 +77,9 @@ local function takeTurn(book, tag, mayRun)
   end
 end
 
--- The text of the next message, which the caller enters into its book under this tag, and its key if it will run.
--- Without `mayStart` only merged ones come, for which no limit counts. `mayRun` judges each text first. The caller may set
--- `lines.isDiscarded` to a function that says whether the worker will discard a text.
+-- Returns the text of the next message, which the caller adds to its in-flight record under this tag, and its key if it
+-- will run. Without `mayStart` it returns only duplicates, to which no limit applies. `mayRun` filters each text first.
+-- The caller may set `lines.isDiscarded` to a function that says whether the worker will discard a text.
 function lines.take(book, tag, mayStart, mayRun)
   if not lines.isOpen or lines.isPaused then return end
   local mergedMs = now - state.mergedSince
@@ -96,7 +99,7 @@ function lines.finish()
   passed = {}
 end
 
--- The rank of what would be handed out next. Nil if nothing would.
+-- Returns the priority rank of the message that would be dispatched next. Nil if there is none.
 function lines.nextRank()
   if not lines.isOpen then return end
   if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
@@ -114,14 +117,14 @@ end
 function lines.hasMerged() return lines.isOpen and not lines.isPaused and nextMerged() ~= nil end
 function lines.hasTurns() return lines.isOpen and call('EXISTS', newcomers, turns) > 0 end
 
--- The milliseconds until a rate or a debounce lets a task begin. Infinite if none waits for that.
+-- Returns the milliseconds until a rate limit or a debounce lets a task start. Infinite if no task waits for one.
 function lines.nextInMs()
   local _, rateAt = firstIn(later)
   local _, timerAt = firstIn(timers)
   return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
 end
 
--- When a worker with a free slot should ask again.
+-- Returns the milliseconds after which a worker with a free slot should poll again.
 function lines.againMs()
   if lines.hasWorkLeft then return 0 end
   return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, lines.nextInMs()))
@@ -132,7 +135,7 @@ local function startsOfKey(key, withinMs)
   return math.max(0, math.min(call('ZCARD', lineOf(key)), freePlacesOf(key), byRate))
 end
 
--- How many tasks may begin within this time, as far as their keys are concerned. All merged ones count as one.
+-- Returns how many tasks the per-key limits allow to start within this time. All duplicates count as one.
 function lines.startsWithin(withinMs)
   local starts = nextMerged() and 1 or 0
   if most == 0 and every == 0 then return starts + state.lined end

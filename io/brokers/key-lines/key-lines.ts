@@ -1,58 +1,73 @@
-/** The lines of a queue with `perKey` or `unique`, after they were tended. */
+// Types for keyed queues, in which messages are parked by key (`perKey`) and equal calls are deduplicated (`unique`).
+// Of several equal calls the primary runs, and its duplicates get its result. The Lua scripts in this folder implement
+// them.
+
+/** The state of a keyed queue's per-key queues after a maintenance pass. */
 export interface LinesReading {
-  /** The messages that have left the lists of the queue, and that no worker has: merged ones too. */
+  /** How many messages have left the queue's Redis lists and are not in flight, including duplicates. */
   readonly parked: number;
-  /** The messages that are still in the lists. */
+  /** How many messages are still in the lists. */
   readonly unsorted: number;
-  /** How many parked tasks their keys let begin soon. With more than a hundred keys it is an estimate. */
+  /** How many parked tasks the per-key limits allow to start soon. With more than a hundred keys it is an estimate. */
   readonly startable: number;
-  /** How many messages were merged since the queue got its rules. */
+  /** How many duplicates were merged since the queue got its rules. */
   readonly merged: number;
   /** How many messages a rule with a `key` has read since the rules last changed. Absent if none. */
   readonly keyed?: number;
   /** How many of those lacked that key. Absent if none. */
   readonly missingKey?: number;
-  /** By task: how many equal calls have stayed separate since its last merge, because this header differed. */
+  /** By task: how many equal calls were not merged since its last merge, because this header differed. */
   readonly separatedByHeader?: Readonly<Record<string, { readonly header: string; readonly calls: number }>>;
-  /** Whether more messages can be sorted or returned at once. */
+  /** Whether another pass could immediately park more messages, or return more to the lists. */
   readonly hasWorkLeft: boolean;
-  /** Whether more messages may come from RabbitMQ. */
+  /** Whether the size limit allows more messages from RabbitMQ. */
   readonly hasRoom: boolean;
-  /** When a rate or a debounce ends next. Absent if nothing waits for one. */
+  /** The time until the next rate limit or debounce ends. Absent if no task waits for one. */
   readonly nextInMs?: number;
 }
 
-/** What a worker has to do for a unique call that has run for a while. */
+/** The reply to a worker that polls the state of a long-running primary call. */
 export interface SurvivorPoll {
   /**
-   * - `Running`: a worker has the survivor's message.
-   * - `Away`: it waits for a retry, or is replaced.
-   * - `Revoked`: it was revoked for all callers, and its tasks have to be terminated.
+   * - `Running`: a worker holds the primary's message.
+   * - `Away`: the primary is awaiting its retry, or was replaced.
+   * - `Revoked`: it was revoked for all callers, and its tasks must be terminated.
    */
   readonly status: 'Running' | 'Away' | 'Revoked' | 'Ended';
-  /** One page of the merged calls that should see the survivor's state. */
+  /** One page of the ids of duplicates that should show the primary's state. */
   readonly merged?: readonly string[];
-  /** When the survivor last called `self.replace`, in milliseconds. */
+  /** When the primary last called `self.replace`, in milliseconds. */
   readonly replacedAt?: number;
 }
 
-/** Methods throw `BrokerUnavailable` and nothing else. */
+/** Polls and revokes running primary calls. Methods throw `BrokerUnavailable` and nothing else. */
 export interface RunningSurvivors {
-  /** `isActive`: this worker has run a task of the call since its last poll. */
+  /** `isActive` is true if this worker has run a task of the call since its last poll. */
   pollSurvivor(call: Pick<SurvivorEnd, 'header' | 'id'>, isActive: boolean): Promise<SurvivorPoll>;
-  /** Revokes the parked calls that are equal to this one. Returns the ids that remain to be revoked with `terminate`. */
+  /**
+   * Revokes the parked calls that are equal to this one. Returns the ids that must still be revoked with `terminate`.
+   */
   revokeUnique(id: string): Promise<readonly string[]>;
 }
 
-/** A task with the header `uniqueHeader` has ended for good. */
+/** Reports that a primary call, a task with the header `uniqueHeader`, has ended permanently. */
 export interface SurvivorEnd {
   /** The value of that header. */
   readonly header: string;
   readonly id: string;
-  /** Makes the text of a `MergedOutcome`, if somebody waits for it. Undefined if the task has not done its work. */
+  /**
+   * Serializes a `MergedOutcome`, and is called only if a duplicate waits for it. Undefined if the task has not done
+   * its work.
+   */
   readonly outcome: (() => string) | undefined;
-  /** That outcome is only a failure in place of the real one. Merged calls run instead, unless they are older. */
+  /**
+   * Set if that outcome is only a failure that replaces the real one. Duplicates then run instead, unless they are
+   * older.
+   */
   readonly isUnshared?: boolean;
-  /** Only a member of a chord in its replacement has ended, without an outcome. The other members may still run. */
+  /**
+   * Set if only a member of a chord in the primary's replacement has ended, without an outcome. The other members may
+   * still run.
+   */
   readonly isMember?: boolean;
 }

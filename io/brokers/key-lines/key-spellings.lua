@@ -1,12 +1,13 @@
--- The part of `open-lines.lua` that makes one value one key, however a client has encoded it. kombu sends a UUID, date,
--- time or Decimal as a tagged object, while a URL or a webhook gives its text.
+-- Part of `open-lines.lua`: makes equal values count as one key, however a client has encoded them. kombu sends a UUID,
+-- date, time or Decimal as a tagged object, while a URL or a webhook gives a plain string. The code calls these
+-- encodings spellings.
 --
 -- Keys and call names are stored as they were sent, because workers of 0.4.0 compute them that way and must find the
 -- same permits. Each lookup therefore also tries the other spellings.
 
 local UUID = '^' .. string.rep('%x', 8) .. string.rep('%-%x%x%x%x', 4) .. string.rep('%x', 8) .. '$'
 
--- The text of a tagged value that `canonical` has written. Nil for any other value.
+-- Returns the plain string of a tagged value that `canonical` has written. Nil for any other value.
 local function untagged(text)
   if string.byte(text) ~= 123 then return end
   local hex = string.match(text, '^{"__type__":"uuid","__value__":{"hex":"(%x+)"}}$')
@@ -15,7 +16,7 @@ local function untagged(text)
   if kind == 'decimal' or kind == 'date' or kind == 'datetime' or kind == 'time' then return value end
 end
 
--- The inverse of `untagged`. Nil for a text that kombu would not have tagged.
+-- The inverse of `untagged`. Nil for a string that kombu would not have tagged.
 local function tagged(text)
   if not string.find(text, '^[%x-][%x.:+T-]*$') then return end
   if #text == 36 and string.find(text, UUID) then
@@ -30,7 +31,7 @@ end
 
 local otherSpellings = {}
 
--- The other spelling of a key of `perKey`. Nil if it has only one.
+-- Returns the other spelling of a `perKey` key. Nil if it has only one.
 local function otherSpellingOf(key)
   if otherSpellings[key] == nil then
     local text = string.sub(key, 2)
@@ -40,10 +41,11 @@ local function otherSpellingOf(key)
   return otherSpellings[key] or nil
 end
 
--- The spelling of a key that people see.
+-- Returns the spelling of a key that is shown to users.
 local function plainKeyOf(key) return string.byte(key, 2) == 123 and otherSpellingOf(key) or key end
 
--- All that `canonical` can make of values that are one key with this one. Its own spelling comes first.
+-- Returns the `canonical` forms of all values that count as the same key as this one. The value's own spelling comes
+-- first.
 local function spellingsOf(value)
   local own, text = canonical(value), textOf(value)
   text = untagged(text) or text
@@ -55,8 +57,8 @@ local function spellingsOf(value)
   return spellings
 end
 
--- The names that equal calls may have, the message's own first. Nil if the message is equal to no other, and then also
--- whether that is because it lacks the key of the rule.
+-- Returns the names under which equal calls may be stored, the message's own first. If the message cannot be
+-- deduplicated, returns nil and whether that is because it lacks the rule's key.
 local function callNamesOf(message, key, rule)
   if key == UNREADABLE then return end
   local isRead, value = pcall(rule.key and firstValueOf or allArgumentsOf, message, rule)

@@ -1,30 +1,32 @@
--- The lines of a queue with `perKey` or `unique`: its messages leave its lists, and wait here by key. The scripts that
--- take messages include this file, and so do those of the operator. `core/traffic/key-rules.ts` has the rules.
+-- The core of keyed queues (`perKey` or `unique`). Messages are moved out of the queue's Redis lists and parked in one
+-- queue per key (a `line` in keys and variables), so that the next message of any key can be reached. The workers'
+-- claim scripts and the operator's scripts include this file. `core/traffic/key-rules.ts` defines the rules.
 --
--- The keys, after `BrokerKeys.lines`:
---   state        a hash of numbers and settings: see `openLines`
---   texts        a hash: a message's mark → the JSON `[key, list ending, attempt, call]`, a line break, and its text.
---                The mark is the message's id, unless another message here has that too
---   namesakes    a sorted set in the order of text: the other marks, which are `<id>\n<number>`
---   order        a sorted set: all marks by their score, which is `rank * RANK + number of arrival`
---   line$<key>   a sorted set: the marks that wait for nothing but their key's turn
---   parker       names who moves the messages of RabbitMQ here. It expires by itself
---   newcomers, turns, full, later, started, running, taken, workers, places$<worker>   see `turns.lua`
---   calls, timers, merged$<number>, ended, outcomes                                    see `unique.lua`
---   families, family$<name>                                                            see `families.lua`
---   separated                                                                          see `find-group.lua`
---   aside                                                                              see `aside.lua`
--- A key is `=` and its text, the empty text for messages without one, or `?` for those that cannot be read.
--- The set `BrokerKeys.linedQueues` has the queues for which any of this exists.
+-- The Redis keys, after the prefix `BrokerKeys.keyQueues`:
+-- - state: a hash of counters and settings, described in `openLines`.
+-- - texts: a hash, entry id (`mark`) → the JSON `[key, list ending, attempt, call]`, a newline, and the message. The
+--   entry id is the task id, unless another parked message has that task id too.
+-- - namesakes: a lexically sorted set of those other entry ids, which are `<id>`, a newline and `<number>`.
+-- - order: a sorted set of all entry ids, scored by `rank * RANK + arrival number`. The rank is the priority.
+-- - line$<key>: a per-key queue. A sorted set of the entry ids that wait only for their key to be served.
+-- - parker: the process that moves messages here from RabbitMQ. Has a TTL.
+-- - newcomers, turns, full, later, started, running, taken, workers, places$<worker>: see `turns.lua`.
+-- - calls, timers, merged$<number>, ended, outcomes: see `unique.lua`.
+-- - families, family$<name>: see `families.lua`.
+-- - separated: see `find-group.lua`.
+-- - aside: see `aside.lua`.
+-- A message's key is stored as `=` and its text, as an empty string if there is none, or as `?` if it is unreadable.
+-- The set `BrokerKeys.keyedQueues` lists the queues for which any of these Redis keys exist.
 
 --include ../redis/ring.lua
 --include ../../redis/bounded-writes.lua
 
--- Whether a text of `rulesText` has rules by key.
+-- Whether a string from `rulesText` contains key rules.
 local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
 
--- Without rules by key, the lines only return their messages. Call `close` last. A queue without lines pays for none of
--- the functions in here.
+-- Returns an object for the per-key queues of one queue. Call its `close` last. Without key rules, it only returns
+-- parked messages to the lists. All functions are defined inside this one, so that queues without keys do not pay for
+-- creating them.
 local function openLines(prefix, queue, rule, time)
   local base, call, format = prefix .. 'LINES_KEY' .. queue .. '$', redis.call, string.format
   local texts, order, namesakes = base .. 'texts', base .. 'order', base .. 'namesakes'
@@ -38,17 +40,18 @@ local function openLines(prefix, queue, rule, time)
   -- A 0 after the JSON means that the queue is paused only for workers of 0.4.0 (`rulesText`).
   local lines = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
 
-  -- sorting      the digest of the rules by which the messages here were sorted; empty while they return to the lists
-  -- limits       the limits by which keys were found to be `full` or due `later`
-  -- number       the latest number of a message or a turn
-  -- roundEnd     see `turns.lua`. For a rank above 0 that rank follows the name
-  -- bytes        of all texts
-  -- lined        how many marks are in the lines of keys
-  -- merged       how often a message was merged. It never falls
-  -- mergedSince  see `unique.lua`
-  -- maxPriority  of the queue on RabbitMQ, as a parker has found it (`park.lua`)
-  -- keyed        how many messages a rule with a key has read since the rules changed, and `missingKey` how many lacked it
-  -- checkedAt    the millisecond at which families were last checked
+  -- The fields of the hash `state`:
+  -- - sorting: the digest of the rules under which the messages were parked. Empty while they return to the lists.
+  -- - limits: the limits under which keys were put into `full` or `later`.
+  -- - number: the latest sequence number of a message or a round-robin entry.
+  -- - roundEnd: see `turns.lua`. For a rank above 0, the rank is appended to the name.
+  -- - bytes: the total size of the parked messages.
+  -- - lined: how many entries are in per-key queues.
+  -- - merged: how many duplicates were merged. It never decreases.
+  -- - mergedSince: since when duplicates have been dispatched first (`hand-out.lua`).
+  -- - maxPriority: the maximum priority of the queue on RabbitMQ, as a parker found it (`park.lua`).
+  -- - keyed: how many messages a rule with a key has read since the rules changed. `missingKey`: how many lacked it.
+  -- - checkedAt: the millisecond at which exclusion groups were last checked.
   local fields = {
     'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority', 'keyed', 'missingKey',
     'checkedAt',
@@ -68,8 +71,8 @@ local function openLines(prefix, queue, rule, time)
     return state.number
   end
 
-  -- A command for many arguments costs far less than one for each. This stands in for `call` where nobody needs the
-  -- effect before `sendWrites`. Lua can pass only some thousands of arguments at once.
+  -- Batches writes, because one command with many arguments costs far less than many commands. `callLater` replaces
+  -- `call` where the effect is not needed before `sendWrites`. Lua can pass only a few thousand arguments in one call.
   local writes = {}
   local function callLater(command, key, field, value)
     local write = writes[key]
@@ -85,7 +88,7 @@ local function openLines(prefix, queue, rule, time)
     writes = {}
   end
 
-  -- Nil if there is no such message.
+  -- Returns the parked message with this entry id, or nil.
   local function entryOf(mark)
     local entry = call('HGET', texts, mark)
     if not entry then return end
@@ -94,7 +97,7 @@ local function openLines(prefix, queue, rule, time)
     return {mark = mark, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
   end
 
-  -- Gives the entry its mark. It needs a `score`.
+  -- Stores an entry and assigns its entry id (`mark`). The entry needs a `score`.
   local function keep(entry, id)
     local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
     entry.mark = id
@@ -112,7 +115,8 @@ local function openLines(prefix, queue, rule, time)
     state.bytes = state.bytes - #entry.text
   end
 
-  -- So many marks at most of the messages with this id. Namesakes come first, and of these the newest.
+  -- Returns up to `maxEntries` entry ids of the messages with this task id. Those in `namesakes` come first, newest
+  -- first.
   function lines.marksOf(id, mostMarks)
     local marks = call('ZREVRANGEBYLEX', namesakes, '(' .. id .. '\v', '[' .. id .. '\n', 'LIMIT', 0, mostMarks)
     if #marks < mostMarks and call('HEXISTS', texts, id) == 1 then marks[#marks + 1] = id end
@@ -134,7 +138,7 @@ local function openLines(prefix, queue, rule, time)
   function lines.count() return call('HLEN', texts) end
   function lines.hasRoom() return state.bytes < tonumber(mostBytes or 0) end
   function lines.room() return math.max(0, tonumber(mostBytes or 0) - state.bytes) end
-  -- Whether a worker should move messages here from RabbitMQ.
+  -- `needsParker` says whether a worker should move messages here from RabbitMQ.
   lines.parkerKey = base .. 'parker'
   function lines.needsParker() return lines.hasRoom() and not lines.hasWorkLeft and call('EXISTS', lines.parkerKey) == 0 end
   lines.state, lines.entryOf = state, entryOf

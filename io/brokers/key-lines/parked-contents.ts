@@ -1,3 +1,5 @@
+// Counts, inspects and purges the parked messages of one keyed queue in Redis, for commands that show a queue's
+// contents to users. It wraps the Lua scripts of this folder.
 import type { Redis } from 'ioredis';
 import type { KeyCount, KeyCounts } from '#core/queue-contents/waiting/busiest-keys.ts';
 import type { KeyCycle } from '#core/resources/queue-contents/parked.ts';
@@ -10,7 +12,10 @@ import { answered } from '../redis/answered.ts';
 const [countParked, countKeys] = [redisScript(countParkedLua), redisScript(countKeysLua)];
 const [findCycles, purgeParked] = [redisScript(findCyclesLua), redisScript(purgeParkedLua)];
 
-/** One call reads about a hundred keys of each kind, and pages ask again and again. */
+/**
+ * Limits a count by key. One script call reads about a hundred keys of each kind, and pages that show the counts
+ * request them repeatedly.
+ */
 const MOST_CALLS = 500;
 
 type KeyPage = readonly [
@@ -19,7 +24,7 @@ type KeyPage = readonly [
   calls: readonly (readonly [name: string, key: string, outside: number, merged: number])[],
 ];
 
-/** The parked messages of one queue, for people who look at them or clear them. Methods throw `BrokerUnavailable`. */
+/** The parked messages of one queue. Methods throw `BrokerUnavailable`. */
 export class ParkedContents implements ParkedMessages {
   readonly #client: Redis;
   readonly #place: readonly [prefix: string, queue: string];
@@ -28,7 +33,7 @@ export class ParkedContents implements ParkedMessages {
     [this.#client, this.#place] = [client, [prefix, queue]];
   }
 
-  /** The number alone, which takes no script. */
+  /** Returns only the number of parked messages, which needs no script. */
   size(): Promise<number> {
     const [prefix, queue] = this.#place;
     return answered(this.#client.hlen(`${new BrokerKeys(prefix).lines(queue)}texts`));
@@ -64,7 +69,7 @@ export class ParkedContents implements ParkedMessages {
     return found.map(([rule, running, waiting]) => ({ rule, running, waiting }));
   }
 
-  /** Removes those that are parked now. */
+  /** Removes the messages that are parked now. Those that arrive later stay. */
   async purge(): Promise<void> {
     for (let upTo: readonly number[] = []; upTo[0] !== 0;)
       upTo = [Number(await answered(purgeParked.run(this.#client, [], [...this.#place, ...upTo])))];

@@ -1,8 +1,9 @@
--- Tells a worker what it has to do for a unique call that has run for a while. Workers call it once a second.
+-- Returns the state of a long-running deduplicated (`unique`) call to the worker that runs its primary: whether it was
+-- revoked, and which duplicates should show its progress. Workers call this script once a second.
 --
--- ARGV: the prefix of the keys, the header `UNIQUE_HEADER` of the survivor, its id, and `Active` if the worker has run
--- the survivor or a task of its replacement since its last poll. That renews the lease of a replacement.
--- Returns the JSON of a `SurvivorPoll` (`key-lines.ts`).
+-- ARGV: the key prefix, the primary's header `UNIQUE_HEADER`, its id, and `Active` if the worker has run the primary or
+-- a task of its replacement since its last poll. That renews the lease of a replacement.
+-- Returns a `SurvivorPoll` as JSON (`key-lines.ts`).
 
 --include open-lines.lua
 --include ../revokes/discards.lua
@@ -13,8 +14,8 @@ local base = name and prefix .. 'LINES_KEY' .. queue .. '$'
 local group = cjson.decode(name and redis.call('HGET', base .. 'calls', name) or '{}')
 local survivor = group.running
 if not survivor or survivor.id ~= id then
-  -- A discarded task of a revoked replacement ends the group, but the call still needs its result and other tasks may run.
-  -- An idle worker gets this answer only briefly, because it polls until the call has ended.
+  -- A discarded task of a revoked replacement ends the group, but the call still needs its result and other tasks may
+  -- be running. An idle worker gets this reply only briefly, because it polls until the call has ended.
   local revokedMs = tonumber(redis.call('ZSCORE', prefix .. 'REVOKED_KEY', replacedCallMember(id)))
   local isRevoked = revokedMs and redis.call('TIME')[1] * 1000 - revokedMs < (activity == 'Active' and REVOKED_MS or CANCELLED_LEASE_MS)
   return cjson.encode(isRevoked and {status = 'Revoked', replacedAt = revokedMs} or {status = 'Ended'})

@@ -1,7 +1,8 @@
--- Removes a portion of the parked messages of a queue. The places of running tasks stay.
+-- Purges a keyed queue: each call removes one batch of its parked messages. Running tasks keep their permits.
 --
--- ARGV: the prefix of the keys, the queue, and from the second call on what the call before returned: later messages stay.
--- Returns 0 if nothing was left.
+-- ARGV: the key prefix, the queue, and from the second call on the number that the previous call returned. Messages
+-- that arrived after the first call stay.
+-- Returns 0 if nothing was left to remove.
 
 --include read-parked.lua
 

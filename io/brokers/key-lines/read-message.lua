@@ -1,6 +1,8 @@
--- The part of `open-lines.lua` that reads a message: its key, and what it has in common with equal calls.
+-- Part of `open-lines.lua`: parses a Celery message inside Redis, to find its `perKey` key and the canonical form of
+-- its arguments, by which `unique` recognizes equal calls. It also has helpers that edit a header in the message's
+-- JSON.
 
--- Redis serves nobody else while it decodes. The arguments of a longer message count as unreadable.
+-- Decoding blocks Redis, so the arguments of a larger message count as unreadable.
 local MOST_BODY_BYTES = 1024 * 1024
 local MOST_KEY_BYTES = 200
 local LONG_NUMBER = string.rep('%d', 16)
@@ -23,7 +25,8 @@ local function fromBase64(text)
   return (string.gsub(text, '....', threeBytes))
 end
 
--- cjson rounds long integers, and reads `[]` like `{}`. Both become texts that begin with the byte 1.
+-- Decodes JSON without loss. cjson rounds long integers and reads `[]` like `{}`, so both become strings that start
+-- with the byte 1.
 local function decodeExactly(text)
   if not (string.find(text, LONG_NUMBER) or string.find(text, '[]', 3, true)) then return cjson.decode(text) end
   local function long(number) return #number > 15 and string.find(number, '^%-?%d+$') and '"\\u0001' .. number .. '"' end
@@ -33,7 +36,7 @@ local function decodeExactly(text)
   end)))
 end
 
--- One text for equal values, whichever client wrote them, and in whatever order of keys.
+-- Returns the same string for equal values, whichever client wrote them and in whatever order of keys.
 local function canonical(value)
   local kind = type(value)
   if kind == 'number' then return format(value % 1 == 0 and math.abs(value) < 1e17 and '%.0f' or '%.17g', value) end
@@ -59,7 +62,7 @@ local function isDoubtful(value)
   return next(value) == nil
 end
 
--- Raises an error if the arguments cannot be read.
+-- Returns the message's `args` and `kwargs`. Raises an error if they cannot be read.
 local function argumentsOf(message, decode)
   if message[decode] then return message[decode] end
   local envelope = message.envelope
@@ -77,7 +80,7 @@ local function allArgumentsOf(message)
   return isExact and all or argumentsOf(message, decodeExactly)
 end
 
--- Nil if the message has nothing there. Raises an error if that cannot be known.
+-- Returns the value at a key path, or nil if there is none. Raises an error if that cannot be determined.
 local function valueAt(message, path, isExact)
   local value = message.task
   if path[1] == 'headers' then value = isExact and tableIn(decodeExactly(message.text).headers) or message.headers end
@@ -85,14 +88,15 @@ local function valueAt(message, path, isExact)
   for at = 2, #path do
     local step, within = path[at], tableIn(value)
     value = within[type(step) == 'number' and (step < 0 and #within + 1 + step or step + 1) or step]
-    -- A large value is somewhere else.
+    -- A large value is stored outside the message, so it cannot be read here.
     assert(type(value) ~= 'table' or not value['MARK_KEY'])
   end
   if not isExact and isDoubtful(value) then return valueAt(message, path, true) end
   if value ~= cjson.null then return value end
 end
 
--- The value at the first of a rule's paths that has one. Raises an error if there is none, and one of them cannot be read.
+-- Returns the value at the first of a rule's paths that has one. Raises an error if none has one and a path cannot be
+-- read.
 local function firstValueOf(message, rule)
   if not rule.fallbackKeys then return valueAt(message, rule.key) end
   local isReadable = true
@@ -113,7 +117,7 @@ local function keyOf(message, rule)
   if value == nil then return NO_KEY end
   local text = textOf(value)
   if #text <= MOST_KEY_BYTES then return '=' .. text end
-  -- The cut must not split a character.
+  -- A long key is truncated and gets a digest. The cut must not split a UTF-8 character.
   return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
 end
 
@@ -121,13 +125,13 @@ end
 
 local function etaOf(headers) return isoTimeMs(headers.eta) end
 
--- A Workflow sends each attempt with a new id, whose last digits count it (`core/base/task-id.ts`).
+-- A Workflow sends each attempt with a new id, whose last digits contain the attempt number (`core/base/task-id.ts`).
 local function isLaterAttempt(headers)
   local id = headers['KEY_HEADER'] and (tableIn(headers['STEP_ID_HEADER'])[1] or headers.id)
   return type(id) == 'string' and (tonumber(string.sub(id, -5), 16) or 0) % 262144 >= 4
 end
 
--- Any text is a message here. A worker decides what becomes of one that is none.
+-- Accepts any string. The worker decides what to do with one that is not a valid message.
 local function readMessage(text)
   local isJson, envelope = pcall(cjson.decode, text)
   envelope = tableIn(isJson and envelope)
@@ -143,16 +147,16 @@ local function readMessage(text)
   }
 end
 
--- Whether a worker has sent the message to the back of its queue, and whether its task has asked for that. kombu marks
--- what it requeues only as redelivered, and the message of a lost worker also has a count of deaths.
+-- Returns whether a worker has sent the message to the back of its queue, and whether its task requested that. kombu
+-- marks what it requeues only as redelivered, whereas the message of a dead worker also has a count of deaths.
 local function isSentBack(headers, tag)
   local isYielded = headers['YIELDED_HEADER'] == tag
   local isRequeued = headers.redelivered == true and (isYielded or not headers['DEATHS_HEADER'])
   return isYielded or isRequeued, isRequeued
 end
 
--- Finds the first field of this name whose value begins like the pattern. Returns the place of that value, and the place
--- after the pattern. A search by a pattern alone would try it at each byte of the text, which is far slower.
+-- Finds the first JSON field of this name whose value starts with the pattern. Returns the index of that value, and the
+-- index after the pattern. Searching by the pattern alone would try it at each byte, which is far slower.
 local function findField(text, name, pattern)
   local at = 0
   while true do
@@ -163,13 +167,13 @@ local function findField(text, name, pattern)
   end
 end
 
--- Nil unless the field holds a text without quotes.
+-- Replaces the value of a field. Returns nil unless that value is a string that contains no quotes.
 local function withField(text, name, json)
   local from, to = findField(text, name, '"[^"]*"')
   return from and string.byte(text, to - 2) ~= 92 and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
 end
 
--- Replaces the header if it holds a text without quotes, and otherwise adds it.
+-- Replaces the header if its value is a string that contains no quotes, and otherwise adds it.
 local function withHeader(text, name, value)
   local json = cjson.encode(value)
   local replaced = withField(text, name, json)

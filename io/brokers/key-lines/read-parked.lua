@@ -1,4 +1,5 @@
--- For scripts that show people what is in the lines of a queue. Nothing in here changes them.
+-- Read-only helpers for the scripts that show users the parked messages of a keyed queue. They page through the
+-- messages, and explain what each one waits for: its key's limits, an equal call, a debounce or an eta.
 
 --include open-lines.lua
 
@@ -11,8 +12,8 @@ local function openParked(prefix, queue)
   most, every = tonumber(most or 0), tonumber(every or 0)
   local parked = {lines = lines, hasRules = hasKeyRules(rule)}
 
-  -- The next marks after a score, of one rank, whose numbers of arrival are above `low` and at most `high`. Each is followed
-  -- by its score.
+  -- Returns the next entry ids after a score, all of one priority rank, whose arrival numbers are above `low` and at
+  -- most `high`. Each id is followed by its score.
   function parked.marksAfter(score, low, high, mostMarks)
     while true do
       local first = call('ZRANGEBYSCORE', base .. 'order', format('(%d', score), '+inf', 'WITHSCORES', 'LIMIT', 0, 1)
@@ -64,7 +65,7 @@ local function openParked(prefix, queue)
     return has(running) and {reason = 'Merged', survivor = running.id} or {reason = 'Outcome'}
   end
 
-  -- What a message waits for, as the JSON of `ParkedFacts`.
+  -- Returns what a message waits for, as `ParkedFacts` in JSON.
   function parked.factsOf(entry)
     local ahead = call('ZRANK', base .. 'line$' .. entry.key, entry.mark)
     local facts = ahead and inLine(entry.key, ahead) or inGroup(entry)

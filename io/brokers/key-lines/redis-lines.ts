@@ -1,3 +1,5 @@
+// The TypeScript client of the keyed-queue Lua scripts (`perKey` and `unique`). The operator uses it to maintain the
+// per-key queues and to find or withdraw parked messages. Workers use it to poll and end primary calls.
 import type { Redis } from 'ioredis';
 import { listEndings } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../redis/redis-script.ts';
@@ -16,7 +18,7 @@ export interface RedisLinesOptions {
   readonly lists: Pick<QueueLists, 'learn' | 'separators'>;
 }
 
-/** The messages that wait by key (`open-lines.lua`). Methods throw `BrokerUnavailable` and nothing else. */
+/** The per-key queues in one Redis (`open-lines.lua`). Methods throw `BrokerUnavailable` and nothing else. */
 export class RedisLines implements RunningSurvivors {
   readonly #options: RedisLinesOptions;
 
@@ -24,7 +26,10 @@ export class RedisLines implements RunningSurvivors {
     this.#options = options;
   }
 
-  /** Sorts some messages of a queue, or returns some if its rules are gone. `withinMs` is for `startable`. */
+  /**
+   * Parks one batch of a queue's messages by key, or returns one to the lists if the key rules were removed. `withinMs`
+   * is the horizon for `startable`.
+   */
   async tend(queue: string, withinMs: number): Promise<LinesReading> {
     const { client, prefix, lists } = this.#options;
     await lists.learn([queue]);
@@ -32,7 +37,7 @@ export class RedisLines implements RunningSurvivors {
     return JSON.parse(String(await answered(tend.run(client, [], [request])))) as LinesReading;
   }
 
-  /** Those of the ids that have a message here. */
+  /** Returns the ids that have a parked message. */
   find(queue: string, ids: Iterable<string>): Promise<readonly string[]> {
     return this.#byId(queue, 'Find', [...ids]);
   }
@@ -47,7 +52,7 @@ export class RedisLines implements RunningSurvivors {
     await this.#byId(queue, forMs, [...ids]);
   }
 
-  /** May be repeated after an error. */
+  /** Passes the outcome of a primary call to its duplicates. It is idempotent, so it may be repeated after an error. */
   async endSurvivor({ header, id, outcome, isUnshared = false, isMember = false }: SurvivorEnd): Promise<void> {
     const { client, prefix } = this.#options;
     const say = (...how: readonly string[]): Promise<unknown> =>
@@ -70,14 +75,14 @@ export class RedisLines implements RunningSurvivors {
   async #byId(queue: string, todo: 'Find' | 'Discard' | number, ids: readonly string[]): Promise<readonly string[]> {
     const { client, prefix } = this.#options;
     const found: string[] = [];
-    // Most queues have no lines.
+    // Most queues have no per-key queues, and need no script call.
     if (ids.length === 0 || (await answered(client.sismember(new BrokerKeys(prefix).linedQueues, queue))) === 0)
       return found;
     for (let at = 0; at < ids.length;) {
       const args = [prefix, queue, todo, ...ids.slice(at, at + MESSAGES_A_CALL)];
       const some = (await answered(byId.run(client, [], args))) as readonly string[];
       found.push(...some);
-      // Any number of messages may have one id.
+      // Any number of messages may share one id, so a full batch of removals is repeated with the same ids.
       if (todo !== 'Discard' || some.length < MESSAGES_A_CALL) at += MESSAGES_A_CALL;
     }
     return found;

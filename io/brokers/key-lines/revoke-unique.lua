@@ -1,10 +1,10 @@
--- Revokes a unique call for all its callers, in whichever queue it is.
+-- Revokes a deduplicated (`unique`) call for all its callers, in whichever queue it is.
 --
--- ARGV: the prefix of the keys, and the id of the survivor or of any merged call.
--- Returns the ids that the caller has to revoke with `terminate`: that id, and the id of the running survivor.
+-- ARGV: the key prefix, and the id of the primary or of any duplicate.
+-- Returns the ids that the caller must revoke with `terminate`: that id, and the id of the running primary.
 --
--- The operator and every worker that receives the request call this. The first answer is kept for a moment under
--- `revoked$<id>`, so that a slow worker terminates the same survivor, and revokes no call that was sent later.
+-- The operator and every worker that receives the revoke call this script. The first reply is cached briefly under
+-- `revoked$<id>`, so that a slow worker terminates the same primary, and revokes no call that was sent later.
 
 --include open-lines.lua
 --include ../revokes/discards.lua
@@ -27,7 +27,8 @@ if not survivor then
       break
     end
   end
-  -- The tasks of its replacement may wait for longer than the group lasts, and in any queue.
+  -- The tasks of the primary's replacement may wait in any queue and outlast the group, so the revoke is stored for
+  -- them.
   if survivor then
     redis.call('ZADD', prefix .. 'REVOKED_KEY', time[1] .. string.format('%03d', time[2] / 1000), replacedCallMember(survivor))
     redis.call('PEXPIRE', prefix .. 'REVOKED_KEY', MAX_REVOKE_AGE_MS)

@@ -1,15 +1,16 @@
--- The part of `open-lines.lua` that serves the workers of a running survivor: it follows `self.replace`, lists the merged
--- calls that should see the survivor's state, and revokes all calls of a group.
+-- Part of `open-lines.lua`: handles the running primary (`survivor` in the code) of a deduplicated call. It follows
+-- `self.replace`, lists the duplicates that should show the primary's state, and revokes all calls of a group.
 --
--- It adds these fields to `running` of a group (`unique.lua`):
---   isReplaced, replacedAt  it has called `self.replace`. Its `awayUntil` is then a lease, which its replacement renews
---   isCancelled             it, or a member of a chord in its replacement, was revoked. Its outcome is not shared
---   isRevoked               it was revoked for all callers, but may still run
---   polledAt, pollOffset    when its merged calls were last listed, and where the next page begins
+-- It adds these fields to `running` of a deduplication group (`unique.lua`):
+-- - isReplaced, replacedAt: the primary has called `self.replace`. Its `awayUntil` is then a lease, which its
+--   replacement renews.
+-- - isCancelled: the primary, or a member of a chord in its replacement, was revoked. Its outcome is not shared.
+-- - isRevoked: it was revoked for all callers, but may still be running.
+-- - polledAt, pollOffset: when its duplicates were last listed, and where the next page starts.
 
 local function leaseEndOf(survivor) return now + (survivor.isCancelled and CANCELLED_LEASE_MS or REPLACEMENT_LEASE_MS) end
 
--- A cancelled replacement may never reach its last task, so it counts only while its other tasks run.
+-- A cancelled replacement may never reach its last task, so it counts as running only while its other tasks run.
 local function cancel(survivor)
   survivor.isCancelled = true
   if survivor.isReplaced and survivor.awayUntil then survivor.awayUntil = leaseEndOf(survivor) end
@@ -27,11 +28,11 @@ function lines.noteReplaced(name, id)
   local survivor = group and group.running
   if not survivor or survivor.id ~= id then return end
   survivor.isReplaced, survivor.replacedAt = true, now
-  -- With a mark, its worker was declared dead and its message waits to run again.
+  -- If the primary has an entry id (`mark`), its worker was declared dead and its message is parked to run again.
   noteWhere(name, group, survivor.mark and {mark = survivor.mark} or {awayUntil = leaseEndOf(survivor)})
 end
 
--- Whether the running survivor waits for this message, which therefore must not wait for the survivor.
+-- Whether the running primary waits for this message, which therefore must not wait for the primary.
 function lines.isPartOfReplacement(group, message)
   local survivor, header = group and group.running, message.headers['REPLACED_CALLS_HEADER']
   if not (survivor and survivor.isReplaced and type(header) == 'string') then return false end
@@ -42,7 +43,8 @@ function lines.isPartOfReplacement(group, message)
   return false
 end
 
--- The ids of one page of merged calls: the newest, whose callers are most likely to be watching, and the next of the others.
+-- Returns the ids of one page of duplicates: the newest, whose callers are most likely to be watching, and the next of
+-- the others.
 local function nextMergedIds(survivor)
   local PAGE_SIZE, NEWEST, MAX_BYTES = 200, 50, 1024 * 1024
   local set, ids = setOf(survivor), {}
@@ -52,7 +54,7 @@ local function nextMergedIds(survivor)
     for at, mark in ipairs(marks) do
       local entry = entryOf(mark)
       local message = entry and readMessage(entry.text)
-      -- The operator would take the state of a Workflow's step for that of a task which a worker runs.
+      -- Steps of Workflows are left out: the operator would conclude from such a state that a worker runs the step.
       local isWanted = message and message.headers.ignore_result ~= true and not message.headers['KEY_HEADER']
       if isWanted and message.id ~= survivor.id then ids[#ids + 1] = message.id end
       bytes = bytes + (entry and #entry.text or 0)
@@ -77,7 +79,7 @@ function lines.pollSurvivor(name, group, isActive)
   return ids[1] and ids or nil
 end
 
--- The name of the group in which a call with this id waits or runs.
+-- Returns the name of the deduplication group in which a call with this id waits or runs.
 local function groupNameOf(id)
   local MAX_RETRIES, MAX_PAGES = 100, 20
   for _, mark in ipairs(lines.marksOf(id, 8)) do
@@ -93,7 +95,7 @@ local function groupNameOf(id)
     local name = worker and cjson.decode(call('HGET', base .. 'places$' .. worker, tag) or '[]')[3]
     if name and isSurvivorOf(call('HGET', calls, name)) then return name end
   end
-  -- No index has a survivor that is replaced or waits for its retry.
+  -- No index contains a primary that was replaced or is awaiting its retry, so scan the groups.
   local cursor, quoted = '0', cjson.encode(id)
   for _ = 1, MAX_PAGES do
     local page = call('HSCAN', calls, cursor, 'COUNT', 1000)
@@ -105,14 +107,15 @@ local function groupNameOf(id)
   end
 end
 
--- Ends the parked calls that are equal to the call `id` as revoked. Returns whether there is such a call, and the id of the
--- running survivor, which the caller has to terminate. That keeps its group until it has stopped, so no new call overlaps it.
+-- Ends the parked calls that are equal to the call `id` as revoked. Returns whether there is such a call, and the id of
+-- the running primary, which the caller must terminate. The primary keeps its group until it has stopped, so that no
+-- new call overlaps it.
 function lines.revokeGroup(id)
   local name = groupNameOf(id)
   if not name then return false end
   local group = groupOf(name)
   local waiting, survivor = group.waiting, group.running
-  -- Workers of 0.4.0 know no `isRevoked`, and end these calls with the failure.
+  -- Workers of 0.4.0 ignore `isRevoked`, and end these calls with the failure.
   local outcome = cjson.encode({
     into = survivor and survivor.id or id, status = 'FAILURE', isRevoked = true,
     result = {exc_type = 'TaskRevokedError', exc_message = {'revoked'}, exc_module = 'celery.exceptions'},

@@ -1,6 +1,8 @@
--- The part of `open-lines.lua` that moves messages from the lists of a queue into its lines, and back.
+-- Part of `open-lines.lua`: parks the messages of a keyed queue, by moving them from its Redis lists into its per-key
+-- queues. When the key rules change or are removed, it moves them back. `lines.tend` is the entry point, for workers
+-- and the operator.
 
--- One call moves so many messages at most, and stops after about so many bytes.
+-- One call moves at most this many messages, and stops after about this many bytes.
 local PORTION, PORTION_BYTES = 200, 256 * 1024
 
 local sorting, schedule
@@ -9,13 +11,14 @@ local function openSchedule()
   return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
 end
 
--- Puts a message with a future eta into the schedule, so that it needs no worker and no turn of its key for that.
+-- Puts a message with a future eta into the schedule, so that it uses neither a worker nor a permit of its key while it
+-- waits. Returns whether it did.
 local function isScheduled(message, list)
   local eta = message.id and etaOf(message.headers)
   if not eta or eta <= now then return false end
   schedule = schedule or openSchedule()
   if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
-  -- Only RabbitMQ delivers copies.
+  -- Only RabbitMQ delivers copies of a message, so only there must equal messages get the same name.
   local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
   schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
   return true
@@ -27,8 +30,9 @@ local function isRevokedAndEarly(message)
   return schedule.isRevoked(message.id)
 end
 
--- `from.ending` is that of the message's list, and `from.rank` its urgency: 0 to 255, the most urgent first. With
--- `from.isRabbit`, an early message goes to RabbitMQ when it is due. Returns whether a worker has had the message before.
+-- Parks one message. `from.ending` is the suffix of its list, and `from.rank` its priority: 0 to 255, the most urgent
+-- first. With `from.isRabbit`, a message with a future eta goes to RabbitMQ when it is due. Returns whether a worker
+-- has claimed the message before.
 function lines.admit(text, from)
   sorting = sorting or cjson.decode(sortingText)
   local message = readMessage(text)
@@ -42,15 +46,15 @@ function lines.admit(text, from)
   if not isSurvivor and continues(group, message) and group.running.isReplaced then name, group = nil, nil end
   key = group and group.key or spellingInUse(key)
   local waitsHere = names and name and unique.includeScheduled and not (isSurvivor or message.isRetry)
-  -- A call that was revoked before it got here must not make equal calls wait for its eta.
+  -- A call that was revoked before it arrived must not make equal calls wait for its eta.
   if waitsHere and isRevokedAndEarly(message) then name, waitsHere = nil, false end
   if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
     if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
     return false
   end
   local before, tag, startUs = scoreIfBack(message.attempt)
-  -- What was sent to the back would be all that its worker ever gets if it came first again. Its key has had its turn,
-  -- and unless the task has asked for it, the order within a key stays.
+  -- A message that was sent to the back must not come first again, or its worker would get nothing else. Its key has
+  -- been served in this round. The order within the key stays, unless the task requested the move.
   local hasYielded, isRequeued = false, false
   if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
   if before and (hasYielded and not isRequeued or message.headers['UNBEGUN_HEADER'] == tag) then giveStartBack(key, startUs) end
@@ -61,7 +65,7 @@ function lines.admit(text, from)
     state.keyed = state.keyed + 1
     if lacksKey or sorting.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
   end
-  -- On RabbitMQ, a message may come back through any list of its queue.
+  -- On RabbitMQ, a requeued message may arrive through any list of its queue, so it keeps its earlier rank.
   entry.score = keepsPlace and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
   keep(entry, message.id or '?')
   if type(message.headers['MERGED_HEADER']) == 'string' then
@@ -79,12 +83,13 @@ function lines.admit(text, from)
   return before ~= nil
 end
 
--- A message leaves its list only after it is here. Returns how many it left, and whether more may have come back.
+-- Parks one batch from a list. A message leaves the list only after it is parked. Returns how many messages remain, and
+-- whether they may include more requeued ones.
 local function sortList(list, from, length)
   local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
   while left > 0 and bytes > 0 do
     local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
-    -- Long messages may follow short ones.
+    -- Check the byte limit for each message, since large messages may follow small ones.
     while count < #part and bytes > 0 do
       local text = part[#part - count]
       isBack = lines.admit(text, from)
@@ -104,14 +109,14 @@ local function remove(entry)
   unseatIfEmpty(entry.key)
 end
 
--- Removes a message, and returns its text. A merged one runs in the place of a survivor.
+-- Removes a message, and returns its text. If it was a primary, one of its duplicates runs instead.
 function lines.remove(mark)
   local entry = entryOf(mark)
   if entry then remove(entry) end
   return entry and entry.text
 end
 
--- Returns some messages to the front of their lists, the newest first.
+-- Returns one batch of messages to the front of their lists, the newest first.
 local function returnSome()
   local bytes = PORTION_BYTES
   for _ = 1, PORTION do
@@ -137,7 +142,8 @@ local function removeAll()
   lines.isRemoved = true
 end
 
--- Messages that were sorted by other rules go back first. Returns whether the lines take and hand out messages.
+-- Applies the current key rules. Messages that were parked under other rules return to the lists first. Returns whether
+-- the per-key queues accept and dispatch messages.
 function lines.follow()
   local wanted = sortingText and redis.sha1hex(sortingText)
   if state.sorting ~= wanted then
@@ -153,9 +159,10 @@ function lines.follow()
   return true
 end
 
--- Sorts a portion of each list, frees places, and ends waits. `endings` are those of the queue's lists. `worker` is given
--- by one that wants messages. Afterwards `lines.unsorted` is the number of messages in the lists, and `lines.hasWorkLeft`
--- says whether to call again at once. Nothing is handed out unless `lines.isOpen`.
+-- One maintenance pass: parks a batch from each list, frees permits, and fires due timers. `endings` are the suffixes
+-- of the queue's lists. `worker` is set if the caller wants to claim messages. Afterwards `lines.unsorted` is the
+-- number of messages in the lists, and `lines.hasWorkLeft` says whether to call again immediately. Nothing is
+-- dispatched unless `lines.isOpen`.
 function lines.tend(endings, worker)
   lines.worker, lines.unsorted, lines.isOpen = worker, 0, lines.follow()
   local keys = {}
@@ -169,7 +176,7 @@ function lines.tend(endings, worker)
     if type(length) == 'number' and length > 0 then
       local mayBeBack = false
       if isSorting then length, mayBeBack = sortList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
-      -- The place of a returned message keeps its key's next one from overtaking it.
+      -- Free no permits yet: the permit of a requeued message keeps the next message of its key from overtaking it.
       if mayBeBack then lines.isOpen = false end
       lines.unsorted = lines.unsorted + length
     end

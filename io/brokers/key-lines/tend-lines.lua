@@ -1,11 +1,12 @@
--- What the operator does with the lines of a queue, so that they need no worker.
+-- The operator's maintenance pass over a keyed queue, so that its per-key queues stay current without a worker. It
+-- parks one batch of messages, or returns one to the lists if the key rules were removed, and wakes a worker if a task
+-- can start.
 --
 -- ARGV: a JSON object.
---   request.prefix, .queue
---   request.endings   of the queue's lists
---   request.withinMs  for `startable`
---
--- Sorts a portion, or returns one to the lists if the rules are gone. Returns the JSON of a `LinesReading`.
+-- - request.prefix, request.queue: the key prefix and the queue.
+-- - request.endings: the suffixes of the queue's Redis lists.
+-- - request.withinMs: the horizon for `startable`.
+-- Returns a `LinesReading` as JSON.
 
 --include open-lines.lua
 

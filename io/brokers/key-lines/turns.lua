@@ -1,24 +1,31 @@
--- The part of `open-lines.lua` that lets keys take turns, and keeps their limits.
+-- Part of `open-lines.lua`: serves the keys of a keyed queue round-robin, and enforces the concurrency and rate limit
+-- of each key.
 --
--- A key with messages in its line has a seat in one of four sorted sets. A seat may outlast its reason, so whoever takes
--- one looks again.
---   newcomers   its line was empty before; by the rank of its first message and the number of its turn
---   turns       the same, if it has been served or had to wait
---   full        it has `maxInFlight` tasks at workers
---   later       by the millisecond at which its rate lets the next task begin
--- In a round each key is served once, newcomers first. The round has the seats up to the number `roundEnd` of its rank. So
--- a quiet key need not wait for a loud one that was just served, and no stream of new keys starves an old one.
+-- A key with waiting messages has a round-robin entry (`seat`) in one of four sorted sets. An entry may be stale, so
+-- whoever takes one checks the key again.
+-- - newcomers: its per-key queue was empty before. Scored by the priority rank of its first message, then by sequence
+--   number.
+-- - turns: scored the same way, for a key that has been served or had to wait.
+-- - full: it has `maxInFlight` tasks in flight.
+-- - later: scored by the millisecond at which its rate limit lets the next task start.
+-- Each round serves every key once, newcomers first. A round covers the entries up to the sequence number `roundEnd` of
+-- its rank. So a quiet key does not wait for a busy one that was just served, and a stream of new keys cannot starve an
+-- old one.
 --
---   started          a sorted set: the microsecond of each key's latest start, while that holds back the next
---   running          a hash: the number of places by key
---   places$<worker>  a hash: a tag → the JSON `[key, attempt, call]`. A worker is `<book>\n<head of its tags>`
---   workers          a sorted set of those with places, by the time when these were checked
---   taken            a hash: `<id>.<retries>` → the lines score, start, worker and tag. A message that comes back keeps its score
--- A place counts while the book has its tag, so no crash leaves one occupied.
+-- The state of the limits:
+-- - started: a sorted set with the microsecond of each key's latest start, for as long as that delays the next.
+-- - running: a hash with the number of permits in use, by key.
+-- - places$<worker>: a worker's permits. A hash, delivery tag → the JSON `[key, attempt, call]`. A worker is named by
+--   the key of its in-flight record (`book`), a newline, and the prefix of its tags.
+-- - workers: a sorted set of the workers that hold permits, scored by the time of their last check.
+-- - taken: a hash, `<id>.<retries>` → score, start, worker and tag, separated by newlines. A requeued message keeps its
+--   score.
+-- A permit is in use only while the in-flight record has its tag, so a crash cannot leak one.
 
--- A worker's own places are checked whenever it asks, those of others so often, and of so many workers in one call.
+-- A worker's own permits are checked whenever it claims. These are the interval for other workers' permits, and the
+-- maximum number of workers that one call checks.
 local CHECK_MS, CHECKED_WORKERS = 200, 20
--- One call forgets so many starts at most. A higher rate outdates those of all keys at once.
+-- Maximum number of outdated start times that one call deletes. Raising the rate outdates those of all keys at once.
 local FORGOTTEN_STARTS = 5000
 
 local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
@@ -31,7 +38,8 @@ local function firstIn(set)
   return first[1], tonumber(first[2])
 end
 
--- Both spellings of a key share its permits and its rate. Also returns whether the other spelling holds a permit.
+-- Returns the number of a key's permits in use, and whether its other spelling holds one. Both spellings share the
+-- key's permits and rate.
 local function runningOf(key)
   local other = otherSpellingOf(key)
   local counts = call('HMGET', running, key, other or key)
@@ -45,7 +53,7 @@ end
 
 lines.runningOf, lines.lastStartOf = runningOf, lastStartOf
 
--- A message joins the waiting messages of the other spelling, so that the order within its key holds.
+-- A message joins the waiting messages of the other spelling, so that the order within its key is preserved.
 local function spellingInUse(key)
   local other = otherSpellingOf(key)
   return other and call('EXISTS', lineOf(other)) == 1 and call('EXISTS', lineOf(key)) == 0 and other or key
@@ -56,14 +64,14 @@ local function freePlacesOf(key)
   return most - runningOf(key)
 end
 
--- As `nextStart` in `queue-rules.lua`: a fast rate allows a short burst, because workers look only now and then.
+-- As in `nextStart` of `queue-rules.lua`, a high rate allows a short burst, because workers poll only at intervals.
 local burstUs = every > 0 and (math.max(1, math.floor(CATCH_UP_MS * 1000 / every)) - 1) * every or 0
 local function nextStartOf(key)
   if every == 0 or key == NO_KEY then return 0 end
   return math.max(lastStartOf(key) + every, nowUs - burstUs)
 end
 
--- Seats a key that may not begin a task now, and says whether it did.
+-- If a key may not start a task now, moves it to `full` or `later`. Returns whether it did.
 local function isHeldBack(key)
   if freePlacesOf(key) <= 0 then
     -- A released permit wakes only its own spelling, so the other one polls.
@@ -74,7 +82,7 @@ local function isHeldBack(key)
   return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
 end
 
--- `score` is that of the key's first message.
+-- Gives a key a round-robin entry. `score` is that of the key's first message.
 local function seat(set, key, score)
   if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + nextNumber()), key) end
 end
@@ -84,7 +92,7 @@ local function seatAgain(key)
   if score and not call('ZSCORE', newcomers, key) then seat(turns, key, score) end
 end
 
--- A message that a worker could not finish goes before all others of its rank.
+-- Adds a message to its per-key queue. One that a worker could not finish goes before all others of its priority rank.
 local function lineUp(key, mark, score, isBack)
   local _, firstScore = firstIn(lineOf(key))
   state.lined = state.lined + call('ZADD', lineOf(key), digits(score), mark)
@@ -96,7 +104,8 @@ local function lineUp(key, mark, score, isBack)
   end
 end
 
--- The key keeps its seat, because its next message may follow at once.
+-- Removes a message from its per-key queue. The key keeps its round-robin entry, because its next message may follow
+-- immediately.
 local function leaveLine(key, mark) state.lined = state.lined - call('ZREM', lineOf(key), mark) end
 
 local function unseatIfEmpty(key)
@@ -104,13 +113,14 @@ local function unseatIfEmpty(key)
   for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
 end
 
--- Also returns the field of `state` in which the round of this seat's rank ends.
+-- Returns whether a round-robin entry belongs to the current round, and the field of `state` that has the end of that
+-- round for its rank.
 local function isInRound(score)
   local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
   return score % RANK <= (state[name] or readField(name)), name
 end
 
--- The seat that is served next: its set, key and score.
+-- Returns the round-robin entry that is served next: its set, key and score.
 local function nextSeat()
   local newKey, newScore = firstIn(newcomers)
   local oldKey, oldScore = firstIn(turns)
@@ -134,19 +144,21 @@ local function noteStart(entry, worker, tag)
   lines.notedWorker = worker
 end
 
--- For a task that has not begun. After a later start of its key it is too late: two tasks would begin too close together.
+-- Refunds the rate limit for a task that has not started. That is impossible after a later start of its key, since two
+-- tasks would then start too close together.
 local function giveStartBack(key, startUs)
   if every == 0 or tonumber(call('ZSCORE', started, key)) ~= startUs then return end
   call('ZADD', started, digits(startUs - every), key)
   call('ZADD', later, 'XX', '0', key)
 end
 
--- A Celery worker that acknowledges a message before its task begins keeps the tag in a set that expires with its lease.
+-- Whether a worker still holds a message. A Celery worker that acknowledges before the task starts keeps the tag in a
+-- set that expires with its lease.
 local function isHeld(book, tag)
   return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'EARLY_TAGS_KEY' .. book, tag) == 1
 end
 
--- The workers whose places are to be checked in this call, because a message has come back from them.
+-- The workers whose permits must be checked in this call, because they have requeued a message.
 local returners = {}
 local function checkSoon(worker)
   if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
@@ -159,7 +171,8 @@ local function scoreIfBack(attempt)
   return tonumber(score), tag, tonumber(startUs)
 end
 
--- Frees the places of a worker whose messages have left its book. Calls `left` for those of unique tasks.
+-- Frees a worker's permits for the messages that have left its in-flight record. Calls `left` for those of unique
+-- tasks.
 local function checkPlaces(worker, left)
   local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
   local all, count = call('HGETALL', places), 0
@@ -189,7 +202,7 @@ local function freePlaces(left)
   end
 end
 
--- Seats the keys whose time has come, or whose limits have changed.
+-- Returns keys to the round-robin when their rate limit allows it, or when the limits have changed.
 local function seatDue(mostKeys)
   local limits = most .. ' ' .. digits(every)
   if state.limits ~= limits then

@@ -1,29 +1,32 @@
--- The part of `open-lines.lua` that merges equal calls. One message survives and runs. The merged ones stay here until its
--- worker reports the outcome (`end-unique.lua`), and then go to workers with that outcome in a header.
+-- Part of `open-lines.lua`: deduplicates equal calls (`unique`). They form a deduplication group, whose primary
+-- (`survivor` in the code) runs. The duplicates (`merged`) stay parked until the primary's worker reports the outcome
+-- (`end-unique.lua`). They are then dispatched to workers with that outcome in a header.
 --
---   calls            a hash: the name that equal calls share → a JSON object
---     key, keepsLast, includesScheduled
---     headers        the application headers that all its calls have (`application-headers.lua`)
---     family         its family, unless that has the group's own name. It `isOrdered` under `strictOrder` (`families.lua`)
---     sharedName     under `strictOrder`: the name that its calls would have without their headers
---     waiting        the survivor that has not begun: its `mark`, its `score` in the line, `since` and `dueAt`, `isLined`,
---                    and `merged`, the number of its set. It has an `eta` if that is what it waits for. For `isAside` see `aside.lua`
---     running        the survivor that has begun: its `id`, `retries` and `merged`, and where it is. That is `book` and
---                    `tag` at a worker, `mark` in a line again, or nowhere in sight until `awayUntil`. It
---                    `wasScheduled` if it was last seen in the schedule
---   timers           a sorted set: these names, by the millisecond of `dueAt` or `awayUntil`
---   merged$<number>  a sorted set: the marks of merged messages, by their numbers of arrival
---   ended            a list: the numbers of the sets whose survivor has ended, the oldest first
---   outcomes         a hash: the outcome for each of them. Empty if the messages have theirs already
+-- - calls: a hash, the name that equal calls share → their group as a JSON object:
+--   - key, keepsLast, includesScheduled
+--   - headers: the application headers that all its calls have (`application-headers.lua`).
+--   - family: its exclusion group, unless that has the group's own name. `isOrdered` is set under `strictOrder`
+--     (`families.lua`).
+--   - sharedName: under `strictOrder`, the name that its calls would have without their headers.
+--   - waiting: the primary that has not started. It has its entry id (`mark`), its `score` in the per-key queue,
+--     `since`, `dueAt`, `isLined` once it is in that queue, and `merged`, the number of its set of duplicates. It has
+--     `eta` if it waits for one. For `isAside` see `aside.lua`.
+--   - running: the primary that has started. It has `id`, `retries`, `merged`, and its location: `book` and `tag` while
+--     in flight, `mark` if it is parked again, or `awayUntil` while its location is unknown. `wasScheduled` is set if
+--     it was last seen in the schedule.
+-- - timers: a sorted set of group names, scored by the millisecond of `dueAt` or `awayUntil`.
+-- - merged$<number>: a sorted set of the entry ids of duplicates, scored by arrival number.
+-- - ended: a list of the numbers of the sets whose primary has ended, the oldest first.
+-- - outcomes: a hash with the outcome for each of those sets. Empty if the messages already carry theirs.
 
--- So long a survivor may be out of sight, between a worker and the queue. After that it counts as gone.
+-- How long a primary may be in transit between a worker and the queue. After that it counts as lost.
 local AWAY_MS = 5000
--- One that waits in the schedule is looked for at least so often, since a cancel removes it without a word.
+-- The interval for checking a primary that waits in the schedule, since a cancel removes it from there without notice.
 local SCHEDULED_MS = 15000
--- One call clears away so many marks of withdrawn messages, and empty sets, at most.
+-- Maximum number of withdrawn entries and empty sets that one call cleans up.
 local clearsLeft = 1000
 
--- The id of the running survivor into which a message was merged before it was sorted anew.
+-- The header with the id of the running primary into which a message was merged before the rules changed.
 local BEHIND_HEADER = 'arpeggio_behind'
 
 local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
@@ -36,14 +39,14 @@ end
 
 local function familyOf(name, group) return group.family or hasFamily(name) and name end
 
--- Under `strictOrder` a replaced survivor gives its key up, because its replacement may need that key.
+-- Under `strictOrder` a replaced primary releases its key, because its replacement may need that key.
 local function scoreInFamily(group)
   local waiting, survivor = group.waiting, group.running
   if survivor then return group.isOrdered and survivor.isReplaced and '+inf' or OWNER end
   return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and not waiting.isAside and waiting.score or '+inf')
 end
 
--- Lets the waiting survivor join its line if its time has come and its family allows it, and stores the group.
+-- Adds the waiting primary to its per-key queue if it is due and its exclusion group allows it. Then stores the group.
 local function settleGroup(name, group)
   local waiting, at = group.waiting, group.running and group.running.awayUntil
   local family = familyOf(name, group)
@@ -62,7 +65,8 @@ local function settleGroup(name, group)
   if nextOwner then return settleGroup(nextOwner, groupOf(nextOwner) or {family = family}) end
 end
 
--- A worker of 0.4.0 ends a group without telling its family. So some families are checked a few times a second.
+-- A worker of 0.4.0 ends a group without updating its exclusion group. So a batch of exclusion groups is checked a few
+-- times a second.
 local FAMILY_CHECK_MS, FAMILY_BATCH_SIZE = 250, 50
 local function checkFamilies()
   if now - state.checkedAt < FAMILY_CHECK_MS then return end
@@ -74,11 +78,11 @@ local function checkFamilies()
   end
 end
 
--- A survivor has gone without an outcome. Its merged messages get another one.
+-- Gives the duplicates a new primary, after theirs has ended without an outcome.
 local function replaceSurvivor(group, gone)
   if group.waiting then
     local from, to = setOf(gone), setOf(group.waiting)
-    -- Only the smaller set moves, or each of many revoked survivors would copy a large one.
+    -- Only the smaller set moves, or each of many revoked primaries would copy a large one.
     if call('ZCARD', from) > call('ZCARD', to) then from, to, group.waiting.merged = to, from, gone.merged end
     local moved = call('ZRANGE', from, 0, -1, 'WITHSCORES')
     for at = 1, #moved, 2 do call('ZADD', to, moved[at + 1], moved[at]) end
@@ -105,7 +109,7 @@ local function merge(survivor, mark)
   state.merged = state.merged + 1
 end
 
--- Whether a message is the running survivor once more: its retry, or what its worker has returned or left behind.
+-- Whether a message is the running primary again: its retry, or its message after a requeue or the death of its worker.
 local function isSurvivorBack(group, message)
   local survivor = group and group.running
   if not survivor or survivor.id ~= message.id or survivor.mark then return false end
@@ -120,14 +124,15 @@ local function noteWhere(name, group, where)
   settleGroup(name, group)
 end
 
--- Makes a stored call the group's survivor, or merges it. A new `group` has no survivor yet. A retry is older than any survivor, so it replaces none. Nor
--- does a former survivor whose worker died after it had reported the end.
+-- Makes a stored call the group's primary, or merges it as a duplicate. A new `group` has no primary yet. A retry is
+-- older than any primary, so it replaces none. Nor does a former primary whose worker died after it had reported the
+-- end.
 local function admitCall(group, entry, unique, message)
   local waiting = group.waiting
   if group.running and group.running.id == message.headers[BEHIND_HEADER] then return merge(group.running, entry.mark) end
   if (waiting or group.running) and message.isRetry then return merge(waiting or group.running, entry.mark) end
   group.keepsLast, group.includesScheduled = unique.keepsLast, unique.includeScheduled
-  -- A task that sends itself again means another run, or its loop would end after one round.
+  -- A task that sends itself again wants to run again. Merging that call would end its loop after one iteration.
   local joinsRunning = not waiting and group.running and not group.keepsLast and message.headers.parent_id ~= group.running.id
   if joinsRunning then return merge(group.running, entry.mark) end
   if not waiting then
@@ -136,7 +141,7 @@ local function admitCall(group, entry, unique, message)
   else
     if waiting.isLined then leaveLine(group.key, waiting.mark) end
     merge(waiting, group.keepsLast and waiting.mark or entry.mark)
-    -- The call keeps the place of its first message, or a steady stream of updates would hold it back for ever.
+    -- The call keeps the position of its first message, or a steady stream of updates would delay it forever.
     waiting.mark, waiting.isLined, waiting.isAside = group.keepsLast and entry.mark or waiting.mark, nil, nil
     waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
   end
@@ -146,7 +151,7 @@ local function admitCall(group, entry, unique, message)
   settleGroup(entry.call, group)
 end
 
--- Returns whether the message that a worker takes is a survivor.
+-- Records that a worker has claimed a message. Returns whether the message is a primary.
 local function noteTaken(entry, book, tag)
   local group = groupOf(entry.call)
   if not group then return false end
@@ -167,7 +172,7 @@ local function noteLeftWorker(name, book, tag)
   if survivor and survivor.book == book and survivor.tag == tag then noteWhere(name, group, {awayUntil = now + AWAY_MS}) end
 end
 
--- For a message that leaves without a worker.
+-- Removes a message from its group when it is deleted or unparked instead of claimed.
 local function leaveGroup(entry)
   local group = groupOf(entry.call)
   if not group then return end
@@ -184,8 +189,8 @@ local function leaveGroup(entry)
   settleGroup(entry.call, group)
 end
 
--- The text of a message that leaves to be sorted by other rules. With `Last`, the calls that were merged into a running
--- survivor would otherwise come back as newer than that.
+-- Returns the text of a message that is unparked because the rules have changed. With `Last`, duplicates of a running
+-- primary get a header, or they would come back as newer than that primary.
 local function textToSortAnew(entry)
   local group = groupOf(entry.call)
   local survivor = group and group.keepsLast and group.running
@@ -194,8 +199,8 @@ local function textToSortAnew(entry)
   return call('ZSCORE', setOf(survivor), entry.mark) and withHeader(entry.text, BEHIND_HEADER, survivor.id) or entry.text
 end
 
--- A survivor that has left the schedule since the last look may be on its way through RabbitMQ. One that is among the
--- unsorted messages is not gone either.
+-- Fires due timers. A missing primary is not yet lost if it has left the schedule since the last check, because it may
+-- be in transit through RabbitMQ. It may also be among the messages that are not parked yet.
 local function endTimers(mostTimers, isInSchedule)
   for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
     local group = groupOf(name) or {}
@@ -220,15 +225,15 @@ local function withoutField(text, name)
   return changed and withoutField(changed, name) or text
 end
 
--- The mark of the next merged message whose outcome is known, and the number of its set. Nil also if too much has to be
--- cleared away first: then `ended` still exists.
+-- Returns the entry id of the next duplicate whose outcome is known, and the number of its set. Also returns nil if too
+-- much must be cleaned up first. `ended` then still exists.
 local function nextMerged()
   while clearsLeft > 0 do
     local number = call('LINDEX', ended, '0')
     if not number then return end
     local set = setOf({merged = number})
     local mark, arrival = firstIn(set)
-    -- A message that was withdrawn is still in the set, and another one may have its mark by now.
+    -- A withdrawn message is still in the set, and another message may have its entry id by now.
     if mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival then return mark, number end
     if mark then
       call('ZREM', set, mark)
@@ -241,12 +246,13 @@ local function nextMerged()
   lines.hasWorkLeft = true
 end
 
--- That message, its text with the outcome, and a function that removes it.
+-- Returns that duplicate, its text with the outcome, and a function that removes it.
 local function readMerged()
   local mark, number = nextMerged()
   if not mark then return end
   local entry, outcome = entryOf(mark), call('HGET', outcomes, number) or ''
-  -- The call was made in time, however long its survivor took, and nothing is left to wait for.
+  -- Remove `expires` and `eta`: the call was made in time, however long its primary took, and it has nothing more to
+  -- wait for.
   local text = outcome == '' and entry.text or withHeader(withoutField(withoutField(entry.text, 'expires'), 'eta'), 'MERGED_HEADER', outcome)
   return entry, text, function()
     call('ZREM', setOf({merged = number}), mark)
@@ -254,12 +260,14 @@ local function readMerged()
   end
 end
 
--- `outcome` is its text, nil while the worker has not made that, or false if the task has ended without one.
--- Returns whether the worker has to say it again, with the text. See `end-unique.lua` for `isUnshared`.
+-- Ends the running primary. `outcome` is the outcome's text, nil if the worker has not serialized it yet, or false if
+-- the task has ended without one. Returns whether the worker must call again with the text. See `end-unique.lua` for
+-- `isUnshared`.
 function lines.endSurvivor(name, id, outcome, isUnshared)
   local group = groupOf(name)
   if not (group and group.running and group.running.id == id) then return false end
-  -- Its worker was taken for dead, and its message has come back. That must not run beside the next survivor.
+  -- If the primary's worker was wrongly declared dead, its message is parked again. That copy must not run concurrently
+  -- with the next primary.
   local copy = group.running.mark
   local isAwaited = copy or call('EXISTS', setOf(group.running)) == 1
   if isAwaited and outcome == nil then return true end

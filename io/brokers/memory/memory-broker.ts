@@ -1,3 +1,5 @@
+// An in-memory `Broker` for local runs and tests, which need no Redis. It follows the Redis broker's behaviour for
+// priorities, requeueing, cordons and traffic rules.
 import { revokeRequest } from '#core/celery/control-message.ts';
 import { inspectRequest } from '#core/celery/inspection.ts';
 import { queueKey, queueKeys } from '#core/celery/queue-key.ts';
@@ -17,7 +19,7 @@ interface ObeyingWorker {
   readonly answer: ControlAnswer;
 }
 
-/** A broker within one process. As in Redis, the next message to take is the last of a list. */
+/** As in Redis, the next message to claim is the last of its list. */
 export class MemoryBroker implements Broker {
   readonly dead: DeadLetter[] = [];
   readonly deaths = new MemoryDeaths();
@@ -27,7 +29,7 @@ export class MemoryBroker implements Broker {
   readonly #counters = new Map<string, number>();
   readonly #bells = new Set<() => void>();
   readonly #obeying = new Set<ObeyingWorker>();
-  /** Until when the workers of each pod take no messages. */
+  /** Until when each pod is cordoned. */
   readonly #restingUntilMs = new Map<string, number>();
   readonly #revoked = new Set<string>();
   readonly #nowMs: () => number;
@@ -122,7 +124,7 @@ export class MemoryBroker implements Broker {
     return Promise.resolve(gone.length);
   }
 
-  /** Without a loss the message goes back unchanged. */
+  /** Requeues a message. Without a loss it is unchanged. */
   #restore({ tag, queue, text }: Delivery, loss: Loss | undefined): void {
     const marked = loss === undefined ? text : markLost(text, loss);
     this.#held.delete(tag);
@@ -131,7 +133,7 @@ export class MemoryBroker implements Broker {
     else this.list(queueKey(queue, messagePriority(marked))).push(marked);
   }
 
-  /** The claimed messages whose tags begin with `head`. */
+  /** The claimed messages whose tags start with `tagPrefix`. */
   heldUnder(head: string): readonly Delivery[] {
     return [...this.#held.values()].filter(({ tag }) => tag.startsWith(head));
   }
@@ -159,12 +161,14 @@ export class MemoryBroker implements Broker {
     return Promise.resolve();
   }
 
-  /** Whether this busy worker has to make room for the suspects of a death. One worker at a time does. */
+  /**
+   * Whether this busy worker must stop claiming, so that it can run the suspects of a death. One worker at a time does.
+   */
   letsMakeRoom(incarnation: string, death: string): boolean {
     return this.deaths.lets(incarnation, death, this.#nowMs());
   }
 
-  /** How long a pod still rests. 0 if it may take messages. */
+  /** The remaining time of a pod's cordon. 0 if it may claim messages. */
   restMsOf(podUid: string): number {
     return Math.max(0, (this.#restingUntilMs.get(podUid) ?? 0) - this.#nowMs());
   }
@@ -176,17 +180,17 @@ export class MemoryBroker implements Broker {
     return n;
   }
 
-  /** The claimed messages that count for `maxInFlight` of a queue. */
+  /** The number of claimed messages that count toward a queue's `maxInFlight`. */
   countHeld(queue: string): number {
     return [...this.#held.values()].filter((each) => each.queue === queue).length;
   }
 
-  /** The next message of a list, which stays there. */
+  /** Returns the next message of a list without removing it. */
   front(list: string): string | undefined {
     return this.list(list).at(-1);
   }
 
-  /** Takes the next message of a list, or the next one that `isWanted` accepts. */
+  /** Claims the next message of a list, or the next one that `isWanted` accepts. */
   take(list: string, delivery: Omit<Delivery, 'text'>, isWanted = (_text: string) => true): Delivery | undefined {
     const texts = this.list(list);
     const at = texts.findLastIndex(isWanted);
@@ -209,7 +213,7 @@ export class MemoryBroker implements Broker {
 
   release(tag: string): void {
     this.#held.delete(tag);
-    // The worker that makes room for a suspect may now have enough, and a full queue has a place.
+    // A worker that frees slots for a suspect may now have enough, and a queue at its limit has a free permit.
     if (this.deaths.areOpen || this.traffic.hasRules) this.#ring();
   }
 
@@ -219,13 +223,13 @@ export class MemoryBroker implements Broker {
     this.#ring();
   }
 
-  /** Calls `call` at every publication. Returns a function that ends this. */
+  /** Calls `call` at every publication. Returns a function that unsubscribes. */
   onRing(call: () => void): () => void {
     this.#bells.add(call);
     return () => this.#bells.delete(call);
   }
 
-  /** Passes remote control requests to a worker. Returns a function that ends this. */
+  /** Passes remote control requests to a worker. Returns a function that unsubscribes. */
   onControl(worker: ObeyingWorker): () => void {
     this.#obeying.add(worker);
     return () => this.#obeying.delete(worker);

@@ -1,3 +1,5 @@
+// Selects the messages that a worker claims from the in-memory broker, by priority and within the traffic rules. It
+// mirrors the Redis script `redis/held-messages/take.lua`.
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
 import type { Delivery } from '../broker.ts';
 import { tagHead } from '../delivery-tag.ts';
@@ -7,7 +9,7 @@ import type { MemoryBroker } from './memory-broker.ts';
 export interface ClaimRequest {
   /** `<podUID>.<n>` */
   readonly incarnation: string;
-  /** In the order in which they are searched. */
+  /** The queues, in the order in which they are searched. */
   readonly queues: readonly string[];
   readonly most: number;
   /** The number of tasks that this worker runs. */
@@ -24,13 +26,13 @@ interface Place {
 interface Claim extends ClaimRequest {
   /** The messages claimed so far. */
   readonly deliveries: Delivery[];
-  /** How many tasks may run at once, given the suspects among them. */
+  /** How many tasks may run concurrently, given the suspects among them. */
   room: number;
 }
 
 /**
- * Claims messages like `take.lua` in Redis: suspects first, with few other tasks beside them. The result depends
- * only on the state of the broker.
+ * Claims suspects first, and limits how many other tasks run concurrently with them. The result depends only on the
+ * state of the broker.
  */
 export function claimMessages(broker: MemoryBroker, request: ClaimRequest): readonly Delivery[] {
   const places = prioritySteps.flatMap((step) =>
@@ -43,7 +45,7 @@ export function claimMessages(broker: MemoryBroker, request: ClaimRequest): read
 }
 
 /**
- * Takes the next message of this list if it is a suspect and fits. Returns true if this worker has to make room for it.
+ * Claims the next message of this list if it is a suspect and fits. Returns true if this worker must free slots for it.
  */
 function lookInto(broker: MemoryBroker, place: Place, claim: Claim): boolean {
   if (!broker.traffic.mayStart(place.queue)) return false;
@@ -54,7 +56,7 @@ function lookInto(broker: MemoryBroker, place: Place, claim: Claim): boolean {
   return claim.deliveries.length === 0 && broker.letsMakeRoom(claim.incarnation, death);
 }
 
-/** Takes messages that may run beside the worker's tasks, in the order of the list. */
+/** Claims messages that may run concurrently with the worker's tasks, in the order of the list. */
 function takeFrom(broker: MemoryBroker, { queue, list }: Place, claim: Claim): void {
   const { most, atWork, deliveries, incarnation, firstTag } = claim;
   const fits = (text: string): boolean =>

@@ -1,3 +1,5 @@
+// The `Consumer` through which a worker claims and acknowledges messages of the in-memory broker, in local runs and
+// tests.
 import { isCleared } from '#core/celery/suspicion.ts';
 import type { ResultStore } from '../../results/result-store.ts';
 import { processTimers } from '../../process-timers.ts';
@@ -12,7 +14,6 @@ export interface MemoryConsumerOptions {
   readonly podUid: string;
 }
 
-/** The broker in memory as a worker uses it. */
 export class MemoryConsumer implements Consumer {
   readonly incarnation: string;
   isResting = false;
@@ -20,10 +21,10 @@ export class MemoryConsumer implements Consumer {
   #queues: readonly string[];
   #claimed = 0;
   #turn = 0;
-  /** Whether the latest claim found only messages that this worker may not take, and nothing has changed since. */
+  /** Whether the latest claim found only messages that this worker may not run, and nothing has changed since. */
   #isPassedOver = false;
   readonly #unlisten: () => void;
-  /** The deaths that claimed suspects are investigated for, by tag. */
+  /** The worker death of which each claimed suspect is suspected, by tag. */
   readonly #suspects = new Map<string, string>();
   #isClosed = false;
   #wake: (() => void) | undefined;
@@ -69,7 +70,7 @@ export class MemoryConsumer implements Consumer {
     }
   }
 
-  /** This broker merges no calls. */
+  /** This broker does not deduplicate calls. */
   endSurvivor(): Promise<void> {
     return Promise.resolve();
   }

@@ -1,11 +1,12 @@
+// Tracks worker deaths under investigation for the in-memory broker, like the key `arp:deaths` in Redis. When a worker
+// dies while running several tasks, each is a suspect and reruns in isolation until the cause is known.
 import { suspicionIn, type Suspicion } from '#core/celery/suspicion.ts';
 
-/** The same time as in Redis. */
+/** How long one worker remains the one that frees slots for a death's suspects. The same time as in Redis. */
 const makeRoomMs = 10_000;
 
-/** The deaths of workers under investigation, like the key `arp:deaths` in Redis. */
 export class MemoryDeaths {
-  /** The number of suspects left, by death. */
+  /** The number of remaining suspects, by death. */
   readonly #left = new Map<string, number>();
   readonly #makesRoom = new Map<string, { readonly incarnation: string; readonly untilMs: number }>();
 
@@ -35,7 +36,9 @@ export class MemoryDeaths {
     return suspicion !== undefined && this.#left.has(suspicion.death) ? suspicion : undefined;
   }
 
-  /** Whether this busy worker has to make room for the suspects of a death. One worker at a time does. */
+  /**
+   * Whether this busy worker must stop claiming, so that it can run the suspects of a death. One worker at a time does.
+   */
   lets(incarnation: string, death: string, nowMs: number): boolean {
     const other = this.#makesRoom.get(death);
     if (other !== undefined && other.incarnation !== incarnation && other.untilMs > nowMs) return false;

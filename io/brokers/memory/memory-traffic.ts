@@ -1,9 +1,11 @@
+// Enforces the traffic rules of queues (pause, `maxInFlight`, rate limit and weight) for the in-memory broker, as
+// `queue-rules.lua` does in Redis.
 import { defined } from '#core/base/defined.ts';
 import { nextAfter, startsWithin, storedText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { inWeightedOrder } from '#core/traffic/weighted-order.ts';
 import type { StoredRules } from '../broker-depths.ts';
 
-/** Keeps the rules of queues, and what was taken from them. */
+/** Stores the rules of each queue, and when its rate limit allows the next start. */
 export class MemoryTraffic {
   readonly #nowMs: () => number;
   readonly #inFlightOf: (queue: string) => number;
@@ -30,7 +32,7 @@ export class MemoryTraffic {
     }
   }
 
-  /** The rules as a reading of the depths reports them. */
+  /** The rules in the form in which a reading of the depths reports them. */
   stored(): ReadonlyMap<string, StoredRules> {
     const nowMs = this.#nowMs();
     const nextInMs = (queue: string): number => Math.max(0, Math.ceil((this.#nextAtMs.get(queue) ?? 0) - nowMs));
@@ -42,7 +44,9 @@ export class MemoryTraffic {
     );
   }
 
-  /** The order in which a worker searches these queues now. It follows chance if one of them has a weight. */
+  /**
+   * The order in which a worker searches these queues now. It is a weighted random order if one of them has a weight.
+   */
   inOrder(queues: readonly string[], draw: () => number): readonly string[] {
     const weightOf = (queue: string): number => this.#rules.get(queue)?.weight ?? 1;
     return queues.some((queue) => weightOf(queue) !== 1) ? inWeightedOrder(queues, weightOf, draw) : queues;

@@ -1,16 +1,19 @@
+// Gives a message that cannot be found on RabbitMQ a grace period before the operator treats it as lost. It may have
+// been delivered to a worker that has not recorded it in Redis yet.
+
 /**
- * RabbitMQ does not say which messages it has handed out. A worker whose process is busy records such a message late. If
- * it hangs, RabbitMQ ends its connection well within this time, and the message is in its queue again.
+ * RabbitMQ does not report which messages it has delivered, and a worker whose process is busy records such a message
+ * late. If the worker hangs, RabbitMQ closes its connection well within this time, and requeues the message.
  */
 const LOST_AFTER_MS = 60_000;
 const FORGOTTEN_AFTER_MS = 10 * LOST_AFTER_MS;
 
-/** Remembers since when messages cannot be found. */
+/** Tracks since when each message has been missing. */
 export class AbsentMessages {
-  /** The oldest first. */
+  /** When each id was first missed, the oldest first. */
   readonly #sinceMs = new Map<string, number>();
 
-  /** Adds those to `found` that were found a short time ago, and so are probably on their way to a worker. */
+  /** Returns `found` plus the ids that have been missing only briefly, and so are probably on their way to a worker. */
   withRecent(found: ReadonlySet<string>, ids: ReadonlySet<string>, nowMs: number): ReadonlySet<string> {
     for (const [id, sinceMs] of this.#sinceMs) {
       if (nowMs - sinceMs < FORGOTTEN_AFTER_MS) break;

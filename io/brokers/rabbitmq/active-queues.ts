@@ -1,9 +1,6 @@
-/**
- * Lets only one TypeScript worker at a time take from a queue with `x-single-active-consumer`.
- *
- * RabbitMQ cannot ensure that by itself here: a worker consumes only while it has a free slot, so the active consumer would
- * change with each message. Workers therefore hold a lock in Redis, which lasts as long as their lease.
- */
+// Lets only one TypeScript worker at a time consume from a RabbitMQ queue with `x-single-active-consumer`. RabbitMQ
+// cannot ensure that by itself here: a worker consumes only while it has a free slot, so the active consumer would
+// change with each message. Workers therefore hold a lock in Redis, which lasts as long as their lease.
 
 import type { Redis } from 'ioredis';
 import { processTimers } from '../../process-timers.ts';
@@ -15,16 +12,28 @@ import { answered } from '../redis/answered.ts';
 import { isLocked } from './amqp-failure.ts';
 import type { AmqpTransport, QueueWish } from './amqp-transport.ts';
 
-/** How often a worker renews or asks for its locks, and how often one without such queues checks whether it has got any. */
+/**
+ * How often a worker renews or requests its locks, and how often a worker without such queues checks whether one of its
+ * queues has become one.
+ */
 const [LOCK_POLL_MS, ARGUMENTS_POLL_MS] = [1_000, 30_000];
-/** A lock holds this long after its renewal even without a lease, which a starting worker may not have written yet. */
+/**
+ * A lock is valid for this long after its renewal even without a lease, which a starting worker may not have written
+ * yet.
+ */
 const LOCK_GRACE_MS = 5_000;
-/** Only removes the locks of queues that nobody serves any more. An inline task may delay the renewal for long. */
+/**
+ * The TTL only cleans up the locks of queues that nobody serves any more. It is long because an inline task may block
+ * the renewal.
+ */
 const LOCK_EXPIRY_MS = 86_400_000;
-/** A worker that cannot reach RabbitMQ leaves its locks to the others for this time. */
+/** How long a worker that cannot reach RabbitMQ leaves its locks to other workers. */
 const STAND_DOWN_MS = 5_000;
 
-/** KEYS: the lock. ARGV: the worker, the prefix of leases, and 1 to acquire or 0 to release. Returns 1 if it holds the lock. */
+/**
+ * KEYS: the lock. ARGV: the worker, the key prefix of leases, and 1 to acquire or 0 to release. Returns 1 if the worker
+ * holds the lock.
+ */
 const setLock = redisScript(
   withBoundedWrites(`
 local holder = redis.call('GET', KEYS[1])
@@ -49,7 +58,7 @@ export interface ActiveQueuesOptions {
   readonly incarnation: string;
   readonly queues: readonly string[];
   readonly hasMessageOf: (queue: string) => boolean;
-  /** Gets the queues from which the worker may take, whenever they change. */
+  /** Called with the queues from which the worker may consume, whenever they change. */
   readonly onChange: (queues: readonly string[]) => void;
 }
 
@@ -57,11 +66,11 @@ export class ActiveQueues {
   readonly #options: ActiveQueuesOptions;
   readonly #keys: BrokerKeys;
   readonly #held = new Set<string>();
-  /** The queues for which the latest poll has asked for a lock. Undefined if the queues have changed since. */
+  /** The queues whose locks the latest poll has requested. Undefined if the queues have changed since. */
   #polled: readonly string[] | undefined;
   #queues: readonly string[];
   #active: readonly string[];
-  /** The queues from which the claim that is under way may bring messages. */
+  /** The queues from which the claim in progress may return messages. */
   #claimingFrom: readonly string[] = [];
   #standsDownUntilMs = 0;
   #polling: Promise<void> = Promise.resolve();
@@ -96,7 +105,10 @@ export class ActiveQueues {
     }
   }
 
-  /** Call it when taking from RabbitMQ has failed. If the connection is at fault, that of another worker may still work. */
+  /**
+   * Call it when consuming from RabbitMQ has failed. If the connection is at fault, the locks are released, since
+   * another worker's connection may still work.
+   */
   noteFailure(error: unknown): void {
     if (!isQueueError(error)) this.#standsDownUntilMs = processTimers.nowMs() + STAND_DOWN_MS;
   }
@@ -139,7 +151,10 @@ export class ActiveQueues {
     this.#options.onChange(active);
   }
 
-  /** The locks to hold. A worker that no longer takes from a queue keeps its lock until the tasks of that queue have ended. */
+  /**
+   * The locks to hold. A worker that no longer consumes from a queue keeps its lock until the tasks of that queue have
+   * ended.
+   */
   async #findWanted(exclusive: readonly string[]): Promise<readonly string[]> {
     const { transport, hasMessageOf } = this.#options;
     if (this.#isClosed || processTimers.nowMs() < this.#standsDownUntilMs) return [];
@@ -149,13 +164,13 @@ export class ActiveQueues {
     return mayAcquire ? [...exclusive, ...inUse] : inUse;
   }
 
-  /** Asks Redis, because a worker without a free slot makes no claim that would tell it. */
+  /** Queries Redis, because a worker without a free slot makes no claim from which it would learn of a cordon. */
   async #isCordoned(): Promise<boolean> {
     const { client, podUid } = this.#options;
     return (await answered(client.exists(this.#keys.rest(podUid)))) === 1;
   }
 
-  /** The operator stores the arguments of each TaskQueue. */
+  /** Reads the queue arguments that the operator has stored for each TaskQueue. */
   async #readArguments(queues: readonly string[]): Promise<void> {
     const { client, transport } = this.#options;
     const texts = queues.length === 0 ? [] : await answered(client.hmget(this.#keys.wishes, ...queues));
@@ -176,7 +191,7 @@ export class ActiveQueues {
   }
 }
 
-/** RabbitMQ has answered with an error about one queue, so the connection works. */
+/** Whether RabbitMQ has replied with an error about one queue, which shows that the connection works. */
 function isQueueError(error: unknown): boolean {
   return error instanceof BrokerUnavailable && (error.isForbidden || error.isRefusal || isLocked(error.cause));
 }

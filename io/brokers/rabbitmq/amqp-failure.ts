@@ -1,17 +1,18 @@
+// Classifies errors from RabbitMQ and amqplib, and turns them into messages that tell the user what to fix.
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { connectFailures, firstErrorText, type FailureRow, type ServerFailure } from '../../server-failure.ts';
 import { BrokerUnavailable } from '../broker.ts';
 
 export type AmqpFailure = ServerFailure;
 
-/** The server lacks memory or disk, and takes no messages until it has some again. */
+/** The server is low on memory or disk, and blocks publishers until it has recovered. */
 export class ConnectionBlocked extends Error {
   override readonly name = 'ConnectionBlocked';
 }
 
 /**
- * The first row that matches the error's name, code and message gives the text for users. It gets what the server or the
- * system said, without amqplib's frame.
+ * The first rule that matches the error's code, name and message gives the text for users. It gets the message of the
+ * server or the system, without the text that amqplib adds.
  */
 const rows: readonly FailureRow<AmqpAddress>[] = [
   {
@@ -20,7 +21,7 @@ const rows: readonly FailureRow<AmqpAddress>[] = [
     says: (address) => `${at(address)} refuses the user name or the password: correct them in the connection Secret`,
   },
   {
-    // The server says only that it closes the connection, where it should open the virtual host.
+    // Instead of opening the virtual host, the server closes the connection without a reason.
     fits: /Expected ConnectionOpenOk/,
     reason: 'NotPermitted',
     says: (address) =>
@@ -79,7 +80,7 @@ const rows: readonly FailureRow<AmqpAddress>[] = [
   },
 ];
 
-/** What a failed connection or request means. */
+/** Explains a failed connection or request to the user. */
 export function describeAmqpFailure(address: AmqpAddress, error: unknown): AmqpFailure {
   const message = firstErrorText(error);
   const said = /with message "(?:[A-Z_]+ - )?(.*)"$/s.exec(message)?.[1] ?? message;
@@ -88,7 +89,7 @@ export function describeAmqpFailure(address: AmqpAddress, error: unknown): AmqpF
   return { reason: 'Unreachable', message: `${at(address)} cannot be used: ${said}` };
 }
 
-/** The error that all methods of a broker throw. */
+/** Wraps an error in `BrokerUnavailable`, which all methods of a broker throw. */
 export function unavailable(address: AmqpAddress, error: unknown): BrokerUnavailable {
   if (error instanceof BrokerUnavailable) return error;
   const code = (error as { readonly code?: unknown } | undefined)?.code;
@@ -110,12 +111,12 @@ export function isMissing(error: unknown): boolean {
   return (error as { readonly code?: unknown } | undefined)?.code === 404;
 }
 
-/** Whether the server refused something because the account lacks a right. */
+/** Whether the server refused a request because the account lacks a permission. */
 export function isForbidden(error: unknown): boolean {
   return (error as { readonly code?: unknown } | undefined)?.code === 403;
 }
 
-/** Whether another connection has the only right to a queue. */
+/** Whether another connection has exclusive access to a queue. */
 export function isLocked(error: unknown): boolean {
   return (error as { readonly code?: unknown } | undefined)?.code === 405;
 }

@@ -1,3 +1,5 @@
+// The AMQP client for one RabbitMQ virtual host, on which the operator, workers and the SDK declare queues, publish and
+// consume. It uses two connections, so that a server that blocks publishers does not block consumers too.
 import type { ChannelModel, ConfirmChannel } from 'amqplib';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { processTimers } from '../../process-timers.ts';
@@ -22,44 +24,53 @@ export type { AmqpPublication, Fate } from './publisher.ts';
 export type { QueueWish } from '../operator-broker.ts';
 
 /**
- * One virtual host of a RabbitMQ. It connects when it is first used, and again for ever. Methods that return a promise
+ * One virtual host of a RabbitMQ. It connects on first use, and reconnects indefinitely. Methods that return a promise
  * reject with `BrokerUnavailable` and nothing else.
  */
 export interface AmqpTransport {
-  /** Why the server takes no messages now, such as a lack of memory, if it said so. */
+  /**
+   * The reason that the server gave for blocking publishers, such as a lack of memory. Undefined if it does not block
+   * them.
+   */
   readonly blockedBecause: string | undefined;
   /** The queues that are known to have `x-single-active-consumer`. Feeds and taps read them only through consumers. */
   readonly singleActiveQueues: ReadonlySet<string>;
-  /** Updates `singleActiveQueues` from the settings of a TaskQueue: an addition at once, a removal in the background. */
+  /**
+   * Updates `singleActiveQueues` from the settings of a TaskQueue: an addition immediately, a removal in the
+   * background.
+   */
   updateSingleActive(wish: QueueWish): void;
-  /** Asks the server. Resolves to what is wrong with it, or to undefined if it works. Never rejects. */
+  /** Probes the server. Resolves to what is wrong with it, or to undefined if it works. Never rejects. */
   findFailure(): Promise<ServerFailure | undefined>;
-  /** Makes the queue, as Celery would, if there is none of this name. An existing queue keeps its settings. */
+  /** Declares the queue as Celery would, if none has this name. An existing queue keeps its settings. */
   prepare(wish: QueueWish): Promise<void>;
-  /** Says in which argument an existing queue differs from the wish. Undefined if in none, or if the account may not ask. */
+  /**
+   * Says in which argument an existing queue differs from the declaration. Undefined if in none, or if the account may
+   * not check.
+   */
   compare(wish: QueueWish): Promise<string | undefined>;
   /**
-   * Sends messages, and says of each one what became of it. Rejects only if nothing was sent: there is no connection, or
-   * the server takes no messages now.
+   * Publishes messages, and returns the outcome for each. Rejects only if nothing was sent: there is no connection, or
+   * the server blocks publishers.
    */
   publish(messages: readonly AmqpPublication[]): Promise<readonly Fate[]>;
-  /** The number of waiting messages, by queue. A queue that does not exist is missing in the map. */
+  /** The number of waiting messages, by queue. A queue that does not exist is missing from the map. */
   waiting(queues: readonly string[]): Promise<ReadonlyMap<string, number>>;
-  /** Like `waiting`, with the number of programs that listen. */
+  /** Like `waiting`, and also with the number of consumers. */
   count(queues: readonly string[]): Promise<ReadonlyMap<string, QueueCounts>>;
-  /** Drops all waiting messages of a queue, and resolves to their number. */
+  /** Deletes all waiting messages of a queue, and resolves to their number. */
   purge(queue: string): Promise<number>;
-  /** `onClosed` is called whenever one of its channels is gone. */
+  /** Opens a reader for several queues. `onClosed` is called whenever one of its channels closes. */
   feed(queues: readonly string[], onClosed?: () => void): AmqpFeed;
-  /** For single messages of one queue. Close what it returns. */
+  /** Opens a reader for single messages of one queue. The caller must close it. */
   tap(queue: string, onClosed?: () => void): QueueTap;
   /**
-   * Keeps a channel open until it is closed, for remote control and events. While the server takes no messages, it answers
-   * nothing on this channel. `setup` runs for each new channel: now, and after each break. If it throws, the channel is closed
-   * and made again.
+   * Maintains a channel for remote control and events, until it is closed. While the server blocks publishers, it sends
+   * no replies on this channel. `setup` runs for each new channel: now, and after each disconnect. If it throws, the
+   * channel is closed and reopened.
    */
   channel(setup: (channel: ConfirmChannel) => Promise<void>): AmqpClosable;
-  /** Closes the connections. Publications that are under way end as `Unknown`; close the feeds first. */
+  /** Closes the connections. Publications in progress end as `Unknown`. Close the feeds first. */
   close(): Promise<void>;
 }
 
@@ -69,23 +80,27 @@ export interface AmqpClosable {
 
 export interface AmqpOptions {
   readonly address: AmqpAddress;
-  /** PEM of the authority to trust for TLS; the public ones by default. */
+  /** PEM of the certificate authority to trust for TLS. Default: the public authorities. */
   readonly ca?: string | undefined;
   /** The connection's name, which RabbitMQ shows to administrators. */
   readonly name: string;
   /** How the addresses of a guarded host are resolved and checked. */
   readonly guard?: Guard;
-  /** Asked when the server refuses the account, or its certificate is not trusted. */
+  /** Rereads the connection settings when the server refuses the account, or its certificate is not trusted. */
   readonly readAgain?: ReadAgain<AmqpAddress> | undefined;
-  /** Called for every failed attempt to connect, every break, and every refused message. Contains no password. */
+  /**
+   * Called for every failed attempt to connect, every disconnect, and every refused message. The text contains no
+   * password.
+   */
   readonly onError?: (message: string) => void;
-  /** How long a publication waits for the server's answer. Default: 15 s. */
+  /** How long a publication waits for the server's confirmation. Default: 15 s. */
   readonly confirmWithinMs?: number;
 }
 
 export function openAmqp(options: AmqpOptions): AmqpTransport {
   const { address, onError = () => undefined } = options;
-  // A server that lacks memory or disk answers nothing on a connection that publishes, so all else has its own.
+  // A server that is low on memory or disk stops replying on a connection that publishes, so everything else uses a
+  // second one.
   const [publishing, working] = ['publishes', 'works'].map(
     (task) => new LiveConnection({ dial: () => dialWithLatest(options, task), address, onError }),
   ) as [LiveConnection, LiveConnection];
@@ -128,7 +143,10 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
   };
 }
 
-/** Tries `basic.get` on a channel of its own, because a refusal closes the channel. A message goes back to its queue. */
+/**
+ * Whether the queue refuses `basic.get`. Uses a separate channel, because a refusal closes the channel. A message that
+ * it receives is requeued.
+ */
 async function refusesGet(options: Omit<QueueTapOptions, 'singleActiveQueues'>): Promise<boolean> {
   const refusing = new Set<string>();
   const tap = new QueueTap({ ...options, singleActiveQueues: refusing });

@@ -1,3 +1,5 @@
+// Declares Celery's exchanges for remote control, replies and events on RabbitMQ, and converts their messages between
+// AMQP and the JSON envelope that kombu uses on Redis.
 import type { Channel, ConsumeMessage, Options } from 'amqplib';
 import { defined } from '#core/base/defined.ts';
 import { amqpFromText, textFromAmqp } from '#core/celery/amqp-message.ts';
@@ -7,7 +9,7 @@ import { BrokerUnavailable } from '../broker.ts';
 import { isMissing } from './amqp-failure.ts';
 import { tableOf } from './write-table.ts';
 
-/** The exchanges as Celery declares them. Another declaration would be refused. */
+/** The exchanges as Celery declares them. RabbitMQ would refuse a different declaration. */
 const exchanges = {
   [controlExchange]: { type: 'fanout', durable: false },
   [replyExchange]: { type: 'direct', durable: false },
@@ -16,11 +18,16 @@ const exchanges = {
 
 export type CeleryExchange = keyof typeof exchanges;
 
-/** The exchanges that were missing when they were looked for. The question closed the channel, so the next one makes them. */
+/**
+ * Remembers which exchanges a passive check found missing. That check closes the channel, so the next channel declares
+ * them.
+ */
 export class CeleryExchanges {
   readonly #missing = new Set<CeleryExchange>();
 
-  /** Makes sure that the exchange exists. Throws once if it does not: then the same has to be tried on a new channel. */
+  /**
+   * Makes sure that the exchange exists. Throws once if it does not, and the caller must then retry on a new channel.
+   */
   async use(channel: Channel, name: CeleryExchange): Promise<void> {
     const { type, durable } = exchanges[name];
     if (this.#missing.has(name)) {
@@ -29,7 +36,7 @@ export class CeleryExchanges {
       return;
     }
     try {
-      // A question needs no rights.
+      // A passive check needs no permissions.
       await channel.checkExchange(name);
     } catch (error) {
       if (isMissing(error)) this.#missing.add(name);
@@ -38,7 +45,7 @@ export class CeleryExchanges {
   }
 }
 
-/** What `publish` of a channel takes for a message in the notation that it has on Redis. */
+/** Converts a message from kombu's JSON envelope to the arguments of a channel's `publish`. */
 export function publicationOf(text: string): readonly [body: Buffer, options: Options.Publish] {
   const message = amqpFromText(text);
   if (message === undefined) throw new Error('this is no message of Celery');
@@ -46,7 +53,7 @@ export function publicationOf(text: string): readonly [body: Buffer, options: Op
   return [Buffer.from(body, 'base64'), { ...defined(properties), headers: tableOf(headers) }];
 }
 
-/** A message in the notation that it has on Redis. */
+/** Converts a received message to kombu's JSON envelope. */
 export function receivedText({ content, fields, properties }: ConsumeMessage): string {
   const message = {
     body: content.toString('base64'),

@@ -1,3 +1,5 @@
+// Closes an AMQP connection or channel with a timeout. amqplib's own promise never settles if the connection breaks
+// before the server replies.
 import { processTimers, rest } from '../../process-timers.ts';
 
 const CLOSE_WITHIN_MS = 3_000;
@@ -8,14 +10,11 @@ interface Closable {
   once(event: 'close', listener: () => void): unknown;
 }
 
-/**
- * Closes it. Returns whether it is closed; if not, the server does not answer, for example because it has no memory left.
- * The library's own promise stays open when the connection breaks before the answer.
- */
+/** Returns whether it has closed. If not, the server is unresponsive, for example because it is out of memory. */
 export async function closeAmqp(open: Closable): Promise<boolean> {
   const end = new AbortController();
   const gone = new Promise<void>((resolve) => open.once('close', resolve));
-  // Rejects if it was closed before.
+  // `close` rejects if it was already closed.
   const closed = open.close().catch(() => undefined);
   const late = rest(processTimers, CLOSE_WITHIN_MS, end.signal);
   const isClosed = await Promise.race([gone.then(() => true), closed.then(() => true), late.then(() => false)]);

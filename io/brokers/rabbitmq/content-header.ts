@@ -1,8 +1,11 @@
+// Patches an amqplib connection to parse AMQP content header frames with our own code. amqplib breaks the connection on
+// integers as Python's client writes them, and rounds large ones. RabbitMQ would then redeliver the same message
+// forever.
 import type { ChannelModel } from 'amqplib';
 import { limits } from '#core/base/limits.ts';
 import { readTable } from './read-table.ts';
 
-/** What amqplib has of a frame when it begins to read it. */
+/** The internals of an amqplib connection: the unparsed bytes, and the method that reads the next frame. */
 interface Receiver {
   rest: Buffer;
   recvFrame(): unknown;
@@ -13,16 +16,12 @@ const FRAME_END = 0xce;
 const BEFORE_PAYLOAD = 7;
 const BEFORE_FLAGS = 12;
 
-/** A message is longer than a program can hold. */
+/** A message is larger than a process can hold. */
 export class MessageTooLong extends Error {
   override readonly name = 'MessageTooLong';
 }
 
-/**
- * Makes a connection read the properties of messages here instead of in amqplib. That library breaks the connection when
- * it meets an integer as Python's client writes it, and rounds long ones. RabbitMQ then delivers the same message again,
- * for ever.
- */
+/** Makes a connection parse the properties of messages here instead of in amqplib. */
 export function readHeadersOf(model: ChannelModel): void {
   const receiver = model.connection as unknown as Receiver;
   const receive = receiver.recvFrame.bind(receiver);
@@ -36,7 +35,7 @@ export function readHeadersOf(model: ChannelModel): void {
   };
 }
 
-/** The length of the payload, if the bytes begin with a complete frame that describes a message. */
+/** The length of the payload, if the bytes start with a complete content header frame. */
 function headerLength(bytes: Buffer): number | undefined {
   if (bytes.length < BEFORE_PAYLOAD || bytes[0] !== HEADER_FRAME) return undefined;
   const length = bytes.readUInt32BE(3);
@@ -70,7 +69,9 @@ const time = (bytes: Buffer, cursor: Cursor): number => {
   return Number(bytes.readBigUInt64BE(cursor.at - 8));
 };
 
-/** In their order on the wire. The highest of 16 flags says whether the first one is there. */
+/**
+ * The message properties in their order on the wire. The highest of the 16 flags says whether the first one is present.
+ */
 const properties = {
   contentType: text,
   contentEncoding: text,

@@ -1,3 +1,5 @@
+// Opens one amqplib connection to RabbitMQ, with TLS, heartbeats and a timeout. For a guarded host it first checks that
+// the address is allowed.
 import { isIP, type LookupFunction } from 'node:net';
 import { connect, type ChannelModel, type Options } from 'amqplib';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
@@ -7,9 +9,9 @@ import { trusting } from '../../trusted-authorities.ts';
 import { readHeadersOf } from './content-header.ts';
 
 const CONNECT_WITHIN_MS = 5_000;
-/** After three of these without a sign of life, either side gives up the connection. */
+/** After three intervals without traffic, either side closes the connection. */
 const HEARTBEAT_SECONDS = 10;
-/** RabbitMQ's own limit for a frame is 128 KiB; a longer message has several. */
+/** RabbitMQ's own limit for a frame is 128 KiB. A larger message has several frames. */
 const MOST_FRAME_BYTES = 1024 * 1024;
 
 export interface DialOptions {
@@ -19,11 +21,11 @@ export interface DialOptions {
   readonly guard?: Guard;
 }
 
-/** Opens one connection. `task` says in its name what it is for. */
+/** Opens one connection. `purpose` is appended to the connection's name. */
 export async function dial(options: DialOptions, task: string): Promise<ChannelModel> {
   const { address, ca, name } = options;
   const model = await connect(serverOf(address), {
-    // Without it an acknowledgement and a publication that follow each other take 40 ms.
+    // With Nagle's algorithm, an acknowledgement followed by a publication takes 40 ms.
     noDelay: true,
     keepAlive: true,
     keepAliveDelay: 10_000,
@@ -44,14 +46,14 @@ function serverOf(address: AmqpAddress): Options.Connect {
     port,
     username,
     password,
-    // The library decodes this field.
+    // amqplib URL-decodes this field.
     vhost: encodeURIComponent(vhost),
     heartbeat,
     maxFrameSize: MOST_FRAME_BYTES,
   };
 }
 
-/** Resolves the host to checked addresses. A host that is an address is not resolved, and so checked here. */
+/** Restricts DNS lookups to allowed addresses. An IP address is not looked up, so it is checked here. */
 function guarded({ host }: AmqpAddress, guard: Guard = {}): { readonly lookup: LookupFunction } {
   const { isRefused = isSpecialAddress } = guard;
   if (isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} leads to ${host}`);

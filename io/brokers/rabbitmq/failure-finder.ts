@@ -1,3 +1,5 @@
+// The health check of a RabbitMQ transport. It probes the server with a passive queue declaration, and also reports a
+// server that blocks publishers.
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { processTimers, rest } from '../../process-timers.ts';
 import type { ServerFailure } from '../../server-failure.ts';
@@ -5,23 +7,25 @@ import { ConnectionBlocked, describeAmqpFailure } from './amqp-failure.ts';
 import type { LiveConnection } from './live-connection.ts';
 import type { QueueCounter } from './queue-counter.ts';
 
-/** The name of a queue that nobody makes. To ask for it needs no rights. */
+/** A queue that nobody declares. Checking for it needs no permissions. */
 const PROBE = 'arpeggio-probe';
 
-/** Then the server counts as lost. To open a connection takes as long at most. */
+/** After this time the server counts as unreachable. Opening a connection takes no longer. */
 const ANSWER_WITHIN_MS = 6_000;
 
-/** Makes `AmqpTransport.findFailure`. Only the connection that publishes hears that the server takes no messages. */
+/**
+ * Creates `AmqpTransport.findFailure`. Only the publishing connection is notified when the server blocks publishers.
+ */
 export function failureFinder(
   address: AmqpAddress,
   counter: QueueCounter,
   publishing: LiveConnection,
 ): () => Promise<ServerFailure | undefined> {
-  // When a connection breaks, only the next one shows whether anything is wrong, and what.
+  // Try twice: after a disconnect, only the next connection shows whether anything is wrong, and what.
   const ask = (): Promise<unknown> => counter.count([PROBE]).catch(() => counter.count([PROBE]));
   let asked: Promise<unknown> | undefined;
   return async () => {
-    // A question that the server has not answered yet is not asked again.
+    // Concurrent checks share the probe that is in progress.
     asked ??= ask().finally(() => (asked = undefined));
     const end = new AbortController();
     const late = rest(processTimers, ANSWER_WITHIN_MS, end.signal).then(() => Promise.reject(new Error('timeout')));

@@ -1,16 +1,16 @@
+// Lets the operator reply to the `hello` that each Celery worker broadcasts at startup (mingle) with the ids of
+// withdrawn tasks. A waiting message cannot be removed from RabbitMQ, so a worker that starts later would otherwise run
+// tasks that were cancelled.
 import type { Redis } from 'ioredis';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { answered } from '../redis/answered.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 import { RabbitControl } from './rabbit-control.ts';
 
-/** Celery's workers remember as many. */
+/** Celery's workers remember the same number of revoked ids. */
 const MOST_IDS = 50_000;
 
-/**
- * Answers the question with which each Celery worker begins: which tasks are revoked? RabbitMQ cannot give back a message
- * that waits, so a worker that starts later would run what was cancelled before.
- */
+/** Replies to each `hello` until it is closed. */
 export function greetWorkers({
   transport,
   client,
@@ -25,7 +25,8 @@ export function greetWorkers({
     const revoked = await answered(client.zrevrange(keys.marked, 0, MOST_IDS - 1));
     return { revoked, clock: 0 };
   };
-  // If the account may not listen, there is nothing to do: the workers learn from the marks, or run the tasks.
+  // If the account may not subscribe, nothing can be done: workers then learn from the marks in Redis, or run the
+  // tasks.
   control
     .listen('operator@arpeggio', ({ method }) => (method === 'hello' ? greet() : undefined))
     .catch(() => undefined);

@@ -1,3 +1,6 @@
+// Holds the canvas messages that the operator has fetched from one RabbitMQ queue and not yet removed. RabbitMQ cannot
+// show a message without delivering it, so they stay unacknowledged. They are requeued only by closing their channel,
+// and never republished.
 import type { HandedOut, SearchOrder } from '../canvas-broker.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
 
@@ -5,7 +8,7 @@ const PAGE = 16;
 const LONG_TEXT = 256 * 1024;
 /** RabbitMQ closes a channel that holds a message for longer than `consumer_timeout`, by default half an hour. */
 const HOLD_MS = 25 * 60_000;
-/** A quorum queue drops a message that comes back too often. A TaskQueue warns of a limit below 10. */
+/** A quorum queue drops a message that is redelivered too often. A TaskQueue warns of a delivery limit below 10. */
 const MOST_RETURNS = 3;
 
 export interface HeldPage {
@@ -14,22 +17,21 @@ export interface HeldPage {
   readonly isWorn: boolean;
 }
 
-/**
- * The messages of one queue for canvases that were read and not removed yet. RabbitMQ cannot show a message without
- * handing it out, so they are held without an acknowledgement. They go back only with their channel, and are never sent anew.
- */
+/** The unacknowledged canvas messages of one queue. */
 export class HeldCanvases {
   readonly #transport: Pick<AmqpTransport, 'feed'>;
   readonly #queue: string;
   readonly #nowMs: () => number;
   #feed: AmqpFeed | undefined;
-  /** With the time at which each was taken, in that order. */
+  /** Each message with the time at which it was fetched, in that order. */
   readonly #held = new Map<AmqpDelivery, number>();
   #unsearched = new Set<AmqpDelivery>();
   #bytes = 0;
   #isAnew = false;
   #holdsWorn = false;
-  /** Whether no message may be taken only to be looked at, until the queue has moved. */
+  /**
+   * Whether searches must fetch nothing until a message has been removed, because another redelivery could drop one.
+   */
   #isWorn = false;
 
   constructor(transport: Pick<AmqpTransport, 'feed'>, queue: string, nowMs = (): number => performance.now()) {
@@ -40,7 +42,7 @@ export class HeldCanvases {
     return { count: this.#held.size, bytes: this.#bytes };
   }
 
-  /** The most urgent, of these the oldest. */
+  /** Returns messages by priority, then oldest first. */
   async oldest(most: number): Promise<readonly AmqpDelivery[]> {
     await this.#dropStale();
     await this.#take(most - this.#held.size);
@@ -69,7 +71,7 @@ export class HeldCanvases {
     this.#feed?.release([delivery], 'Done');
   }
 
-  /** RabbitMQ puts all that is held back into its queue. */
+  /** Closes the channel, so that RabbitMQ requeues all held messages. */
   async letGo(): Promise<void> {
     const feed = this.#feed;
     this.#held.clear();
@@ -78,7 +80,7 @@ export class HeldCanvases {
     await feed?.close();
   }
 
-  /** The size of the messages so far is the best guess for the next ones. */
+  /** The size of the messages so far is the best estimate for the next ones. */
   #pageSize(): number {
     return this.#held.size === 0 || this.#bytes / this.#held.size > LONG_TEXT ? 1 : PAGE;
   }
@@ -108,7 +110,7 @@ export class HeldCanvases {
   }
 }
 
-/** The text, the bytes that it was made from, and their objects. */
+/** The memory for the text, the bytes that it was decoded from, and their objects. */
 function weightOf({ text }: AmqpDelivery): number {
   return 2 * text.length + 2_000;
 }

@@ -1,23 +1,23 @@
+// Remembers the nodenames of the workers that were seen on a RabbitMQ, so that the operator knows from whom to expect a
+// reply. The names are also stored in Redis, because a worker with a long task may not reply once after the operator
+// has restarted.
 import type { Redis } from 'ioredis';
 import { controlExchange } from '#core/celery/control-message.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 
-/** How often a worker that lives is written down again, and how long one is remembered that was not seen. */
+/** How often the entry of a live worker is refreshed in Redis, and how long that of an unseen worker is retained. */
 const WRITTEN_EVERY_MS = 3_600_000;
 const REMEMBERED_MS = 7 * 86_400_000;
 
 export interface KnownWorkersOptions {
   readonly transport: Pick<AmqpTransport, 'waiting'>;
-  /** The Redis of the books. */
+  /** The Redis that has the in-flight records. */
   readonly client: Redis;
   readonly keys: BrokerKeys;
 }
 
-/**
- * The names of the workers that were seen on this broker. They are also written down: a worker that runs a long task may be
- * silent from the start of an operator on.
- */
+/** The workers that were seen on one broker. */
 export class KnownWorkers {
   readonly #options: KnownWorkersOptions;
   readonly #writtenAtMs = new Map<string, number>();
@@ -31,7 +31,7 @@ export class KnownWorkers {
     return [...this.#writtenAtMs.keys()];
   }
 
-  /** Reads what was written down. A Redis that does not answer is asked again at the next call. */
+  /** Loads the stored names. If Redis does not reply, the next call tries again. */
   ready(): Promise<void> {
     return (this.#read ??= this.#readAll().catch(() => {
       this.#read = undefined;
@@ -54,7 +54,7 @@ export class KnownWorkers {
   async isConnected(nodename: string): Promise<boolean> {
     const { transport, client, keys } = this.#options;
     const queue = `${nodename}.${controlExchange}`;
-    // The queue belongs to the worker's connection, so RabbitMQ refuses the question if there is one.
+    // The queue is exclusive to the worker's connection, so RabbitMQ refuses the check if the queue exists.
     const isThere = await transport.waiting([queue]).then(
       (found) => found.has(queue),
       () => true,

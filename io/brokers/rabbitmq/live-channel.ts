@@ -1,3 +1,5 @@
+// An AMQP confirm channel that reopens on demand after it was closed. RabbitMQ closes a channel on any error, such as a
+// check for a missing queue, while the connection stays open.
 import type { ConfirmChannel } from 'amqplib';
 import { backoffMs } from '#core/base/backoff.ts';
 import { processTimers, rest } from '../../process-timers.ts';
@@ -9,10 +11,7 @@ const BACKOFF = { baseMs: 50, capMs: 2_000 };
 /** Prepares a channel that was just opened. */
 export type ChannelSetup = (channel: ConfirmChannel) => Promise<unknown>;
 
-/**
- * A channel that is made anew when it is needed after it was closed. The server closes a channel for any mistake, such
- * as a question about a missing queue, while its connection lives on.
- */
+/** Opens its channel on first use, and runs `setup` on each new one. */
 export class LiveChannel {
   readonly #connection: LiveConnection;
   readonly #setup: ChannelSetup;
@@ -23,7 +22,7 @@ export class LiveChannel {
     this.#setup = setup;
   }
 
-  /** Keeps a channel open until it is closed. */
+  /** Reopens a channel whenever it closes, until the caller closes it. */
   static kept(connection: LiveConnection, setup: ChannelSetup): { close(): Promise<void> } {
     const end = new AbortController();
     const live = new LiveChannel(connection, setup);
@@ -36,12 +35,12 @@ export class LiveChannel {
     };
   }
 
-  /** The open channel, made now if there is none. Publications on it are confirmed. */
+  /** Returns the open channel, and opens one if there is none. Publications on it are confirmed. */
   get(): Promise<ConfirmChannel> {
     return (this.#current ??= this.#open());
   }
 
-  /** Resolves when the server has got all that was sent on this channel, or cannot be told. */
+  /** Resolves when the server has received all that was sent on this channel, or is unreachable. */
   async close(): Promise<void> {
     const channel = await this.#current?.catch(() => undefined);
     if (channel !== undefined) await closeAmqp(channel);

@@ -1,3 +1,5 @@
+// An AMQP connection to RabbitMQ that reconnects with exponential backoff, from its first use until it is closed. It
+// also tracks whether the server blocks publishers.
 import type { ChannelModel } from 'amqplib';
 import { backoffMs } from '#core/base/backoff.ts';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
@@ -13,7 +15,6 @@ export interface LiveConnectionOptions {
   readonly onError: (message: string) => void;
 }
 
-/** A connection that is made anew after each break, from its first use until it is closed. */
 export class LiveConnection {
   readonly #options: LiveConnectionOptions;
   readonly #end = new AbortController();
@@ -34,7 +35,7 @@ export class LiveConnection {
     return this.#end.signal.aborted;
   }
 
-  /** Why the server takes no messages from this connection now, if it said so. */
+  /** The reason that the server gave for blocking publications on this connection, if it blocks them. */
   get blockedBecause(): string | undefined {
     return this.#blockedBecause;
   }
@@ -45,7 +46,7 @@ export class LiveConnection {
     return this.#attempt.promise;
   }
 
-  /** Ends a connection on which the server does not answer; the next one follows. A blocked one is left alone. */
+  /** Drops an unresponsive connection, so that a new one is opened. A blocked connection is left alone. */
   giveUp(): void {
     if (this.#model !== undefined && this.#blockedBecause === undefined) destroy(this.#model);
   }
@@ -76,7 +77,7 @@ export class LiveConnection {
     this.#attempt.reject(this.#end.signal.reason);
   }
 
-  /** Resolves when the connection has ended, and throws if it ended by itself. */
+  /** Resolves when the connection has ended, and throws if it ended unexpectedly. */
   async #use(model: ChannelModel): Promise<void> {
     const ended = new Promise<Error | undefined>((resolve) => {
       let cause: Error | undefined;
@@ -113,12 +114,12 @@ type Attempt = PromiseWithResolvers<ChannelModel>;
 
 function attempt(): Attempt {
   const made = Promise.withResolvers<ChannelModel>();
-  // Often nobody waits for the outcome.
+  // Avoids an unhandled rejection, since often nobody waits for the outcome.
   made.promise.catch(() => undefined);
   return made;
 }
 
-/** Ends a connection whose server does not answer. */
+/** Destroys the socket of a connection whose server is unresponsive. */
 function destroy(model: ChannelModel): void {
   const { stream } = model.connection as unknown as { readonly stream: { destroy(error?: Error): void } };
   stream.destroy(new Error('the server did not answer'));

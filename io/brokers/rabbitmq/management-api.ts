@@ -1,3 +1,5 @@
+// Reads the arguments, policies and message counts of queues from RabbitMQ's HTTP management API. AMQP does not expose
+// those settings, and the operator needs them to warn of any that can drop messages.
 import { request as requestHttp, type IncomingMessage, type RequestOptions } from 'node:http';
 import { request as requestHttps } from 'node:https';
 import { isIP } from 'node:net';
@@ -15,7 +17,7 @@ const ANSWER_WITHIN_MS = 5_000;
 const columns =
   'name,arguments,policy,operator_policy,effective_policy_definition,messages_ready,messages_unacknowledged';
 
-/** The management API cannot be used. The message is for people, and contains no password. */
+/** The management API cannot be used. The message is for users, and contains no password. */
 export class ManagementUnavailable extends Error {
   override readonly name = 'ManagementUnavailable';
 }
@@ -44,7 +46,8 @@ export async function readQueueSettings(
   for (const row of rows) {
     const name = String(row['name']);
     if (!wanted.has(name)) continue;
-    // RabbitMQ 3 tells the settings of a policy only with the statistics, which cost more. Many queues have the same.
+    // RabbitMQ 3 returns the settings of a policy only with the statistics, which cost more. So they are fetched once
+    // for each policy.
     const policies = JSON.stringify([row['policy'], row['operator_policy']]);
     if (typeof row['policy'] === 'string' && row['effective_policy_definition'] === undefined && !asked.has(policies))
       asked.set(policies, (await read(options, `${all}/${encodeURIComponent(name)}`)) as Row);

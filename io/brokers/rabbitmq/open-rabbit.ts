@@ -1,3 +1,4 @@
+// Opens the operator's broker on RabbitMQ, after checking that the server is reachable and accepts the account.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { ManagementAddress } from '#core/connection/management-address.ts';

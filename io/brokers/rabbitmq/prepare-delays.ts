@@ -1,24 +1,26 @@
+// Declares the exchanges and queues of Celery's native delayed delivery, which its clients use for a `countdown` or
+// `eta` on RabbitMQ quorum queues.
 import type { Channel } from 'amqplib';
 import { isForbidden, isMissing } from './amqp-failure.ts';
 import { LiveChannel } from './live-channel.ts';
 import type { LiveConnection } from './live-connection.ts';
 import { tableOf } from './write-table.ts';
 
-/** The exchange that delivers a message when its time has come. */
+/** The exchange that delivers a message when it is due. */
 const delivery = 'celery_delayed_delivery';
 const HIGHEST_LEVEL = 27;
 
 const levelName = (level: number): string => `celery_delayed_${level}`;
 
 /**
- * Makes what Celery's clients use for a `countdown` or `eta` on quorum queues: 28 queues, in which a message waits 1, 2,
- * 4 … seconds. A client relies on a Celery worker to have made them, and without them its message is lost. Their
- * arguments are Celery's, because its workers declare them again. Resolves to false if the account may not make them.
+ * Declares the 28 queues in which a message waits 1, 2, 4 … seconds. A client relies on a Celery worker to have
+ * declared them, and without them its message is lost. Their arguments must be Celery's, because its workers declare
+ * them again. Resolves to false if the account may not declare them.
  */
 export async function prepareDelays(connection: LiveConnection): Promise<boolean> {
   const live = new LiveChannel(connection);
   try {
-    // Made last, so if it exists, all others exist.
+    // The delivery exchange is declared last, so if it exists, all others exist.
     if (!(await exists(live))) await makeLevels(await live.get());
     await bindDelivery(await live.get());
     return true;
@@ -35,7 +37,7 @@ async function makeLevels(channel: Channel): Promise<void> {
     const name = levelName(level);
     await channel.assertExchange(name, 'topic', { durable: true });
     await channel.assertQueue(name, { durable: true, arguments: argumentsOf(level) });
-    // A message's key begins with the bits of its delay, the highest first. Each level looks at its own.
+    // A message's routing key starts with the bits of its delay, the highest first. Each level matches its own bit.
     const before = '*.'.repeat(HIGHEST_LEVEL - level);
     await channel.bindQueue(name, name, `${before}1.#`);
     if (level < HIGHEST_LEVEL) await channel.bindExchange(name, levelName(level + 1), `${before.slice(2)}0.#`);
@@ -43,14 +45,14 @@ async function makeLevels(channel: Channel): Promise<void> {
   await channel.assertExchange(delivery, 'topic', { durable: true });
 }
 
-/** Done each time: an earlier attempt may have ended before it. */
+/** Runs every time, because an earlier attempt may have failed before this step. */
 async function bindDelivery(channel: Channel): Promise<void> {
   await channel.bindExchange(delivery, levelName(0), `${'*.'.repeat(HIGHEST_LEVEL)}0.#`);
 }
 
 /**
- * Delivers delayed messages for the queue straight into it, if the account may arrange that. Clients send them with the
- * queue's name as key.
+ * Binds a queue to the delivery exchange, if the account may do so. Clients send delayed messages with the queue's name
+ * in the routing key.
  */
 export async function bindToDelays(connection: LiveConnection, queue: string): Promise<void> {
   const live = new LiveChannel(connection);

@@ -1,3 +1,5 @@
+// Declares a task queue on RabbitMQ if it is missing, and compares an existing one with its TaskQueue. It never changes
+// an existing queue's arguments.
 import { errorText } from '#core/base/error-text.ts';
 import type { QueueWish } from '../operator-broker.ts';
 import { isMissing, unavailable } from './amqp-failure.ts';
@@ -9,18 +11,18 @@ import { tableOf } from './write-table.ts';
 const LONGEST_TASK_MS = 7 * 24 * 60 * 60 * 1000;
 
 /**
- * Makes a missing queue. Each Celery program declares its queues again, and ends if the arguments differ that the server
- * compares. So a queue gets those that Celery also sets for this wish.
+ * Declares a missing queue. Each Celery program declares its queues again, and exits if the server finds different
+ * arguments. So a queue gets the arguments that Celery would set for this declaration.
  */
 export async function prepareQueue(connection: LiveConnection, wish: QueueWish): Promise<void> {
   const channel = new LiveChannel(connection);
   try {
-    // First a question: it needs no rights, and an existing queue may have any arguments.
+    // Check passively first: that needs no permissions, and an existing queue may have any arguments.
     const isThere = await exists(channel, wish.queue);
     if (isThere && wish.type !== 'quorum') return;
     const isDelayed = wish.type === 'quorum' && (await prepareDelays(connection));
     if (!isThere) await declare(channel, wish);
-    // An earlier attempt may have made the queue and then lost its connection.
+    // An earlier attempt may have declared the queue and then lost its connection.
     if (isDelayed) await bindToDelays(connection, wish.queue);
   } catch (error) {
     throw unavailable(connection.address, error);
@@ -47,7 +49,7 @@ export async function compareQueue(connection: LiveConnection, wish: QueueWish):
     if (name !== undefined) return `${name} is ${wished} in the TaskQueue and ${current} in RabbitMQ`;
     const failure = unavailable(connection.address, error);
     if (failure.isForbidden) return undefined;
-    // The queue exists and works, although RabbitMQ would not make one with these arguments.
+    // The queue exists and works, although RabbitMQ would not create one with these arguments.
     if (failure.isRefusal) return failure.message;
     throw failure;
   } finally {
@@ -56,9 +58,9 @@ export async function compareQueue(connection: LiveConnection, wish: QueueWish):
 }
 
 /**
- * With `x-consumer-timeout`, a Celery worker with late acknowledgement can run a task for so long. By default it is cut
- * off after 30 minutes. The server does not compare this argument. From 4.3.2 on it refuses it for classic queues, which
- * have no such timeout there. Only the server knows which type a queue gets by default, so it is asked.
+ * `x-consumer-timeout` lets a Celery worker with late acknowledgement run tasks for longer than the default of 30
+ * minutes. The server does not compare this argument. From 4.3.2 on it refuses it for classic queues, which have no
+ * such timeout there. Only the server knows the default type of a queue, so the argument is tried first.
  */
 async function declare(channel: LiveChannel, wish: QueueWish): Promise<void> {
   const declareWith = async (more: object): Promise<unknown> =>

@@ -1,3 +1,5 @@
+// Publishes task messages to RabbitMQ with publisher confirms, and reports an outcome for each. It does not retry:
+// `sure-sender.ts` does.
 import type { ConfirmChannel, Message } from 'amqplib';
 import { defined } from '#core/base/defined.ts';
 import { errorText } from '#core/base/error-text.ts';
@@ -14,15 +16,16 @@ const CONFIRM_WITHIN_MS = 15_000;
 export interface AmqpPublication {
   /** The wire name of the queue. */
   readonly queue: string;
-  /** RabbitMQ's number: 0 for none, and the highest is the most urgent. It replaces the number in the text. */
+  /** RabbitMQ's priority: 0 for none, and the highest is the most urgent. It overrides the priority in the text. */
   readonly priority: number;
   /** The message as Celery would put it into a Redis list. */
   readonly text: string;
 }
 
 /**
- * What became of a message. `Refused`: the queue is full, or AMQP cannot carry the message. `Missing`: there is no such
- * queue. `Unknown`: it may have arrived, so sending it again may make a copy.
+ * The outcome of publishing a message. `Taken`: RabbitMQ has confirmed it. `Refused`: the queue is full, or AMQP cannot
+ * carry the message. `Missing`: there is no such queue. `Unknown`: it may have arrived, so sending it again may create
+ * a copy.
  */
 export type Fate = 'Taken' | 'Refused' | 'Missing' | 'Unknown';
 
@@ -50,7 +53,7 @@ export class Publisher {
   constructor(options: PublisherOptions) {
     this.#options = options;
     this.#channel = new LiveChannel(options.connection, (channel) => {
-      // The server returns a message without a queue, and then confirms it all the same.
+      // The server returns a message whose queue does not exist, and then confirms it anyway.
       channel.on('return', (message: Message) => this.#markReturned(message));
       return Promise.resolve();
     });
@@ -64,7 +67,7 @@ export class Publisher {
     const fates = messages.map((message) => this.#send(channel, message, sent));
     const cancel = processTimers.after(this.#options.confirmWithinMs ?? CONFIRM_WITHIN_MS, () => {
       for (const { end } of sent) end('Unknown');
-      // Otherwise all that is sent next would wait behind these, and arrive beside its own copies.
+      // Reconnect, or later messages would wait behind these, and arrive together with their own copies.
       if (this.#lastAnswerAtMs < sentAtMs) this.#options.connection.giveUp();
     });
     try {

@@ -2,7 +2,7 @@ import { unavailable, isMissing } from './amqp-failure.ts';
 import { LiveChannel } from './live-channel.ts';
 import type { LiveConnection } from './live-connection.ts';
 
-/** Drops all waiting messages of a queue. Resolves to their number, 0 if there is no such queue. */
+/** Deletes all waiting messages of a RabbitMQ queue. Resolves to their number, or 0 if there is no such queue. */
 export async function purgeQueue(connection: LiveConnection, queue: string): Promise<number> {
   const channel = new LiveChannel(connection);
   try {

@@ -1,18 +1,17 @@
+// Counts the waiting messages and the consumers of RabbitMQ queues with passive declarations, which need no
+// permissions.
 import { isMissing, unavailable } from './amqp-failure.ts';
 import { LiveChannel } from './live-channel.ts';
 import type { LiveConnection } from './live-connection.ts';
 
 export interface QueueCounts {
-  /** Messages that nobody has taken. */
+  /** The number of messages that are ready for delivery. */
   readonly waiting: number;
-  /** Programs that listen to the queue. */
+  /** The number of consumers. */
   readonly listeners: number;
 }
 
-/**
- * Counts waiting messages by asking whether the queue exists. The question needs no rights. The answer is exact, except
- * that RabbitMQ says 0 of a quorum queue that is too busy to tell within 250 ms.
- */
+/** Counts are exact, except that RabbitMQ reports 0 for a quorum queue that is too busy to reply within 250 ms. */
 export class QueueCounter {
   readonly #connection: LiveConnection;
 
@@ -22,7 +21,7 @@ export class QueueCounter {
 
   async count(queues: readonly string[]): Promise<ReadonlyMap<string, QueueCounts>> {
     const counts = new Map<string, QueueCounts>();
-    // Not shared with other calls: a question that the server refuses ends all others on its channel.
+    // Each call has its own channel, because a request that the server refuses fails all others on its channel.
     const channel = new LiveChannel(this.#connection);
     try {
       for (const queue of new Set(queues)) {
@@ -43,7 +42,7 @@ async function countIn(channel: LiveChannel, queue: string): Promise<QueueCounts
     const { messageCount, consumerCount } = await (await channel.get()).checkQueue(queue);
     return { waiting: messageCount, listeners: consumerCount };
   } catch (error) {
-    // The server has closed the channel; the next question gets a new one.
+    // The server has closed the channel. The next request opens a new one.
     if (isMissing(error)) return undefined;
     throw error;
   }

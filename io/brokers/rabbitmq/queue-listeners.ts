@@ -1,16 +1,17 @@
+// The RabbitMQ consumers that wake an idle worker, one for each queue. Usually they are cancelled at the first message,
+// so that the worker gets no more messages than it has free slots. If it has slots for their whole prefetch they
+// linger, which saves a cancel, a get and a consume for each step of a chain of quick tasks.
 import { processTimers } from '../../process-timers.ts';
 import type { QueueTap } from './queue-tap.ts';
 
-/** A consumer that stays may have so many messages. While it has fewer, its queue is empty, or it would have got more. */
+/**
+ * The prefetch of a lingering consumer. While it holds fewer messages, its queue is empty, or it would have received
+ * more.
+ */
 const STAYING_PREFETCH = 2;
-/** Consumers stay this long for a worker that does not wait for messages. */
+/** How long consumers linger after the worker has stopped waiting for messages. */
 const STAY_MS = 50;
 
-/**
- * The consumers that wake an idle worker, one for each queue. Usually they end with the first message, so that a worker
- * gets no more than it has room for. If it has room for all that they can bring, they stay: in a chain of quick tasks it
- * would otherwise cancel, ask and consume again for each step.
- */
 export class QueueListeners {
   #taps: readonly QueueTap[] = [];
   #end: AbortController | undefined;
@@ -18,12 +19,12 @@ export class QueueListeners {
   #wake: (() => void) | undefined;
   #cancelStop: (() => void) | undefined;
 
-  /** Whether the next message of every queue will come by itself. */
+  /** Whether RabbitMQ will push the next message of every queue. */
   get areListening(): boolean {
     return this.#end !== undefined;
   }
 
-  /** Resolves when a message has come, or when the signal aborts. `room`: how many the worker could take. */
+  /** Resolves when a message has arrived, or when the signal aborts. */
   async wait(taps: readonly QueueTap[], room: number, signal: AbortSignal): Promise<void> {
     this.#cancelStop?.();
     this.fitTo(room);
@@ -40,7 +41,7 @@ export class QueueListeners {
     if (this.areListening) this.#cancelStop = processTimers.after(STAY_MS, () => this.stop());
   }
 
-  /** Ends the consumers unless the worker has room for all that they can bring. */
+  /** Cancels the consumers unless the worker has free slots for their whole prefetch. */
   fitTo(room: number): void {
     if (room < this.#taps.length * STAYING_PREFETCH) this.stop();
   }

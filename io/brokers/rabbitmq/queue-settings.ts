@@ -1,16 +1,19 @@
+// Finds the arguments and policies of a RabbitMQ queue that can silently drop tasks, such as `max-length` or
+// `message-ttl`, and tells the user how to fix them. The operator reports this in the TaskQueue's condition
+// MessagesKept.
 import type { QueueFacts, QueueLoss } from '#core/resources/queue-facts.ts';
 import type { MessagesKeptReason } from '#core/resources/reasons.ts';
 
-/** What only the management API tells about a queue. */
+/** The settings of a queue that only the management API reveals. */
 export interface QueueSettings {
-  /** As in `x-max-length` of the queue's declaration. */
+  /** The arguments of the queue's declaration, such as `x-max-length`. */
   readonly arguments: Readonly<Record<string, unknown>>;
-  /** The name of the policy that holds for it. */
+  /** The name of the policy that applies to the queue. */
   readonly policy?: string;
-  /** The same settings by policy, without `x-`. */
+  /** The settings that come from policies. Their names lack the `x-`. */
   readonly policySettings: Readonly<Record<string, unknown>>;
   readonly ready?: number;
-  /** Messages that any worker has taken and not acknowledged. */
+  /** The number of messages that are delivered to any worker and not yet acknowledged. */
   readonly unacknowledged?: number;
 }
 
@@ -40,7 +43,10 @@ const anew =
 const remove = (_settings: QueueSettings, policy: string | undefined): string =>
   policy === undefined ? anew : 'remove it there';
 
-/** A message comes back for each death of its worker until it is a dead letter, and for each lost connection. */
+/**
+ * A message is redelivered after each death of its worker until it becomes a dead letter, and after each lost
+ * connection.
+ */
 const safeDeliveryLimit = 10;
 
 const losses: readonly Loss[] = [
@@ -99,10 +105,10 @@ interface Found {
 function isHarmless(settings: QueueSettings, setting: string): boolean {
   if (setting === 'delivery-limit') {
     const limit = Number(find(settings, setting)?.value);
-    // A policy may also match classic queues, which count nothing.
+    // A policy may also match classic queues, which do not count deliveries.
     return settings.arguments['x-queue-type'] !== 'quorum' || limit < 0 || limit >= safeDeliveryLimit;
   }
-  // A full queue that refuses messages loses none: whoever sends them tries again.
+  // A full queue that refuses messages loses none, because publishers retry.
   const overflow = find(settings, 'overflow')?.value ?? 'drop-head';
   return setting.startsWith('max-length') && overflow !== 'drop-head';
 }

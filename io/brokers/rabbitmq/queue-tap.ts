@@ -1,3 +1,6 @@
+// Fetches and acknowledges the messages of one RabbitMQ queue, with `basic.get` for a few and a short-lived consumer
+// for many. Each queue has its own channel, because RabbitMQ closes a channel if a queue is missing, and requeues all
+// that was delivered on it.
 import type { Channel, ConsumeMessage, GetMessage } from 'amqplib';
 import { ChurnMap } from '#core/base/churn-map.ts';
 import { markedAsSentAnew, sentAnewHeader, textFromAmqp } from '#core/celery/amqp-message.ts';
@@ -8,23 +11,26 @@ import type { LiveConnection } from './live-connection.ts';
 import type { AmqpPublication, Fate } from './publisher.ts';
 
 const TRY_AGAIN_MS = 1_000;
-/** Each message that is asked for by itself costs a round trip. From this number on, a consumer gets them at once. */
+/** Each `basic.get` costs a round trip. From this number of messages on, a consumer fetches them together. */
 const MANY = 4;
-/** How long a consumer waits for messages that the queue had, since other workers may have taken them. */
+/** How long a consumer waits for messages that the queue had, since other workers may have claimed them. */
 const ARRIVE_WITHIN_MS = 10;
-/** The same where the consumer is the only one, and the queue has said that it has the messages. */
+/** The same timeout when the consumer is the only one, and the queue has reported that it has the messages. */
 const ARRIVE_ALONE_WITHIN_MS = 250;
-/** A quorum queue deletes a message that comes back too often. A policy may set any limit, and workers cannot ask for it. */
+/**
+ * A quorum queue deletes a message that is redelivered too often. A policy may set any limit, and workers cannot query
+ * it.
+ */
 const MOST_RETURNS = 1;
 
-/** A message that was taken from a queue. It is released by this very object, not by a copy. */
+/** A message that was fetched from a queue. It must be released with this very object, not with a copy. */
 export interface AmqpDelivery {
   readonly queue: string;
   /** The message as Celery would have put it into a Redis list. */
   readonly text: string;
-  /** The broker has delivered it before. */
+  /** Whether the broker has delivered it before. */
   readonly isRedelivered: boolean;
-  /** How often it has come back to a quorum queue. */
+  /** How often a quorum queue has redelivered it. */
   readonly returns?: number;
   readonly priority?: number;
 }
@@ -36,10 +42,10 @@ interface Origin {
   readonly message: Received;
 }
 
-/** What one call took from a queue. */
+/** What one call fetched from a queue. */
 export interface Taken {
   readonly deliveries: readonly AmqpDelivery[];
-  /** The number of messages that still waited in the queue. Other workers may have taken them since. */
+  /** The number of messages that remained in the queue. Other workers may have claimed them since. */
   readonly waiting: number;
 }
 
@@ -49,27 +55,24 @@ export interface QueueTapOptions {
   readonly connection: LiveConnection;
   readonly queue: string;
   readonly resend: (message: AmqpPublication) => Promise<Fate>;
-  /** See `AmqpTransport`. A tap adds its queue when the server's refusal reveals it. */
+  /** See `AmqpTransport`. A reader adds its queue when a refusal by the server shows that it is one. */
   readonly singleActiveQueues: Set<string>;
   readonly onClosed?: (() => void) | undefined;
 }
 
-/**
- * Takes from one queue, on a channel of its own: if the queue is missing, the server closes the channel, and returns
- * everything that was taken on it.
- */
+/** Reads one queue on its own channel. */
 export class QueueTap {
   readonly #options: QueueTapOptions;
   readonly #channel: LiveChannel;
   /**
-   * Where each unreleased delivery came from. Every new channel numbers its messages from 1 again, so a number says
-   * nothing without its channel.
+   * The origin of each unreleased delivery. Each new channel numbers its deliveries from 1 again, so a delivery tag is
+   * valid only with its channel.
    */
   readonly #origins = new ChurnMap<AmqpDelivery, Origin>();
-  /** Messages that came to a consumer, until they are taken. */
+  /** Messages that RabbitMQ has pushed to a consumer, until `take` returns them. */
   #woken: AmqpDelivery[] = [];
   #listening: Promise<void> = Promise.resolve();
-  /** The messages that came to the latest consumer of `listen`, until they are released. */
+  /** The messages that were pushed to the latest consumer of `listen`, until they are released. */
   #heard: AmqpDelivery[] = [];
   readonly #resending = new Set<Promise<void>>();
   readonly #prefetches = new WeakMap<Channel, number>();
@@ -86,27 +89,27 @@ export class QueueTap {
     return this.#options.queue;
   }
 
-  /** Whether a message that came to a consumer waits to be taken. */
+  /** Whether a pushed message waits for `take`. */
   get hasWoken(): boolean {
     return this.#woken.length > 0;
   }
 
-  /** Resolves when the consumer that `listen` has begun has ended, and gets no more messages. */
+  /** Resolves when the consumer that `listen` started has ended, and gets no more messages. */
   get listened(): Promise<void> {
     return this.#listening;
   }
 
-  /** How many messages count against the prefetch of the consumer that `listen` has begun. */
+  /** How many messages count against the prefetch of the consumer that `listen` started. */
   get unreleased(): number {
     return this.#heard.length;
   }
 
   /**
-   * Takes the messages that came to a consumer. If there are none, takes at least one if there is any, and up to `most`
-   * if `waiting` says that the queue has so many.
+   * Returns the pushed messages. If there are none, fetches at least one if the queue has any, and up to `maxMessages`
+   * if `waiting` says that it has that many.
    */
   async take(most: number, waiting = 1): Promise<Taken> {
-    // While a consumer ends, it may still get a message, which is older than the next one in the queue.
+    // A consumer that is being cancelled may still get a message, which is older than the next one in the queue.
     if (!this.hasWoken) await this.#listening;
     if (this.hasWoken) return { deliveries: this.#woken.splice(0, most), waiting };
     if (this.#options.singleActiveQueues.has(this.queue)) return this.#takeIfActive(most).catch(nothingIfMissing);
@@ -116,13 +119,15 @@ export class QueueTap {
     return { deliveries, waiting: deliveries.length < count ? 0 : waiting - count };
   }
 
-  /** Consumes until the signal aborts, and calls `heard` for each message. At most `prefetch` are unreleased. */
+  /** Consumes until the signal aborts, and calls `onMessage` for each message. At most `prefetch` are unreleased. */
   listen(signal: AbortSignal, prefetch: number, heard: () => void): void {
     const before = this.#listening;
     this.#listening = before.then(() => this.#listen(signal, prefetch, heard));
   }
 
-  /** Returns the messages that came to a consumer and were not taken, and those that come while it ends. */
+  /**
+   * Requeues the pushed messages that `take` has not returned, and those that arrive while the consumer is cancelled.
+   */
   returnWoken(): void {
     const giveBack = (): void => {
       for (const delivery of this.#woken.splice(0)) this.release(delivery, 'Back');
@@ -135,7 +140,10 @@ export class QueueTap {
     return this.#origins.has(delivery);
   }
 
-  /** Asks the server, by ending a consumer that never existed: a connection may be dead long before it says so. */
+  /**
+   * Checks that the delivery's channel is alive, by cancelling a consumer that never existed. A connection may be dead
+   * long before it reports that.
+   */
   async stillHas(delivery: AmqpDelivery): Promise<boolean> {
     try {
       await this.#origins.get(delivery)?.channel.cancel('arpeggio-probe');
@@ -147,7 +155,7 @@ export class QueueTap {
 
   release(delivery: AmqpDelivery, how: 'Done' | 'Back'): void {
     const origin = this.#origins.get(delivery);
-    // The server has already returned what came on a channel that is closed.
+    // The server has already requeued what it delivered on a closed channel.
     if (origin === undefined) return;
     this.#origins.delete(delivery);
     this.#heard = this.#heard.filter((each) => each !== delivery);
@@ -180,12 +188,12 @@ export class QueueTap {
   async #takeIfActive(most: number): Promise<Taken> {
     const { messageCount, consumerCount } = await (await this.#channel.get()).checkQueue(this.queue);
     const expected = consumerCount > 0 ? 0 : Math.min(most, messageCount);
-    // Even if nothing is expected: only a consumer reveals that the account may not read the queue.
+    // Consume even if nothing is expected, because only a consumer reveals that the account may not read the queue.
     const deliveries = await this.#takeMany(Math.max(1, expected), expected > 0 ? ARRIVE_ALONE_WITHIN_MS : 0);
     return { deliveries, waiting: expected > 0 && deliveries.length === expected ? messageCount - expected : 0 };
   }
 
-  /** Consumes until `count` messages are here, or until others seem to have taken them. */
+  /** Consumes until `count` messages have arrived, or until other workers seem to have claimed them. */
   async #takeMany(count: number, withinMs: number): Promise<readonly AmqpDelivery[]> {
     const channel = await this.#channel.get();
     await this.#prefetch(channel, count);
@@ -201,7 +209,7 @@ export class QueueTap {
       () => undefined,
       () => undefined,
     );
-    // What is here already need not wait for the end of the consumer.
+    // Messages that have already arrived need not wait for the consumer's cancellation.
     if (this.#woken.length < count) await this.#listening;
     return this.#woken.splice(0, count);
   }
@@ -211,7 +219,7 @@ export class QueueTap {
       try {
         await this.#consume(signal, prefetch, heard);
       } catch {
-        // The queue is missing, or the connection is gone, which reports that itself.
+        // The queue is missing, or the connection has broken, which reports that itself.
       }
       await rest(processTimers, TRY_AGAIN_MS, signal).catch(() => undefined);
     }
@@ -226,7 +234,7 @@ export class QueueTap {
     channel.once('close', end);
     signal.addEventListener('abort', end, { once: true });
     const { consumerTag } = await channel.consume(this.queue, (message) => {
-      // The server ends a consumer with null, for example when its queue is deleted.
+      // The server cancels a consumer with null, for example when its queue is deleted.
       if (message === null) {
         end();
         return;
@@ -241,7 +249,7 @@ export class QueueTap {
     if (signal.aborted) await channel.cancel(consumerTag);
   }
 
-  /** Says how many messages the next consumer may get before it acknowledges any. */
+  /** Sets how many messages the next consumer may get before it acknowledges any. */
   async #prefetch(channel: Channel, count: number): Promise<void> {
     if (this.#prefetches.get(channel) !== count) await channel.prefetch(count);
     this.#prefetches.set(channel, count);
@@ -262,7 +270,7 @@ export class QueueTap {
     return delivery;
   }
 
-  /** Sends the message anew, because the server may soon delete it. */
+  /** Republishes the message instead of requeueing it, because it may be close to the queue's delivery limit. */
   #resend({ queue, text }: AmqpDelivery, origin: Origin): void {
     const priority = (origin.message.properties.priority as number | undefined) ?? 0;
     const sending = this.#options
@@ -290,11 +298,11 @@ function answer({ channel, message }: Origin, how: 'ack' | 'nack'): void {
   try {
     channel[how](message);
   } catch {
-    // The channel is gone, and the server has returned the message.
+    // The channel has closed, and the server has requeued the message.
   }
 }
 
-/** How often a message of a quorum queue has come back. Other queues do not count. */
+/** How often a quorum queue has redelivered a message. Other queues do not count. */
 function returnsOf({ properties }: Received): number {
   const count = (properties.headers as Record<string, unknown> | undefined)?.['x-delivery-count'];
   return typeof count === 'number' ? count : 0;

@@ -1,3 +1,5 @@
+// Fetches messages for one worker from several RabbitMQ queues, round-robin or by weight. It fetches only as many as
+// the worker has free slots, and uses consumers to wake the worker while it is idle.
 import { inWeightedOrder } from '#core/traffic/weighted-order.ts';
 import { processTimers } from '../../process-timers.ts';
 import { unavailable } from './amqp-failure.ts';
@@ -6,41 +8,41 @@ import { QueueTap, type AmqpDelivery, type QueueTapOptions } from './queue-tap.t
 
 export type { AmqpDelivery } from './queue-tap.ts';
 
-/** Messages that woke the worker go back to their queue if it does not take them within this time. */
+/** Messages that woke the worker are requeued if it does not claim them within this time. */
 const TAKE_WITHIN_MS = 2_000;
 
-/** Takes messages from some queues for one worker. */
+/** The source of one worker's messages. */
 export interface AmqpFeed {
   /**
-   * Takes up to `most` messages, from the queues in turn. They stay with this feed until they are released, or their
-   * channel is gone. `left`: how many may be taken from a queue, if that is limited. `weights`: how often a queue comes
-   * first; default 1. After `awaitWork` it returns only the messages that ended the waiting, so that their tasks begin at
-   * once.
+   * Fetches up to `maxMessages` messages, round-robin over the queues. They stay with this feed until they are released
+   * or their channel closes. `remaining` has the number that may be fetched from each limited queue. `weights` says how
+   * often a queue comes first; default 1. After `awaitWork` it returns only the messages that ended the wait, so that
+   * their tasks start immediately.
    */
   take(
     most: number,
     left?: ReadonlyMap<string, number>,
     weights?: ReadonlyMap<string, number>,
   ): Promise<readonly AmqpDelivery[]>;
-  /** True if the queues had nothing more at the latest `take`, and `awaitWork` will hear of the next message. */
+  /** True if the queues had nothing more at the latest `take`, and `awaitWork` will be notified of the next message. */
   readonly isDrained: boolean;
-  /** Takes from these queues only, from the next call on. Messages of other queues can still be released. */
+  /** Sets the queues to fetch from, starting with the next call. Messages of other queues can still be released. */
   takeFrom(queues: readonly string[]): void;
   /**
-   * Resolves when there may be messages to take, or when the signal aborts. Never rejects. Nothing is heard of the
-   * queues in `except`.
+   * Resolves when there may be messages to fetch, or when the signal aborts. Never rejects. The queues in `except` are
+   * not watched.
    */
   awaitWork(signal: AbortSignal, except?: ReadonlySet<string>): Promise<void>;
   /**
-   * `Done` removes messages from the broker, `Back` returns them to the front of their queues. If the channel of a
-   * message is gone, the broker has returned it already, and nothing happens.
+   * `Done` acknowledges messages, and `Back` requeues them at the front of their queues. If a message's channel has
+   * closed, the broker has already requeued it, and nothing happens.
    */
   release(deliveries: readonly AmqpDelivery[], how: 'Done' | 'Back'): void;
-  /** Whether the message is not released, and its channel is not known to be gone. */
+  /** Whether the message is unreleased, and its channel is not known to be closed. */
   has(delivery: AmqpDelivery): boolean;
-  /** False if the channel of this message is gone, so that the broker has returned it. Costs a round trip. */
+  /** False if the message's channel has closed, so that the broker has requeued it. Costs a round trip. */
   stillHas(delivery: AmqpDelivery): Promise<boolean>;
-  /** Resolves when the broker has heard of every release. All that was not released goes back to its queue. */
+  /** Resolves when the broker has received every release. All unreleased messages are requeued. */
   close(): Promise<void>;
 }
 
@@ -50,11 +52,11 @@ export interface QueuesFeedOptions extends Omit<QueueTapOptions, 'queue'> {
 
 export class QueuesFeed implements AmqpFeed {
   readonly #options: Omit<QueueTapOptions, 'queue'>;
-  /** Those of all queues that this feed has ever taken from, by queue. */
+  /** The readers of all queues that this feed has ever fetched from, by queue. */
   readonly #all = new Map<string, QueueTap>();
   #taps: readonly QueueTap[] = [];
   readonly #listeners = new QueueListeners();
-  /** How many more messages the latest `take` could have brought. 0 if a queue has rules. */
+  /** How many more messages the latest `take` could have returned. 0 if a queue has rules. */
   #room = 0;
   #turn = 0;
   #weights: ReadonlyMap<string, number> = new Map();
@@ -86,12 +88,13 @@ export class QueuesFeed implements AmqpFeed {
   ): Promise<readonly AmqpDelivery[]> {
     this.#weights = weights;
     this.#forgetWoken();
-    // A queue is asked only after its consumer has ended.
+    // A queue is polled only after its consumer has been cancelled.
     if (left.size > 0 || !this.#taps.some((tap) => tap.hasWoken)) this.#listeners.stop();
     const taken = await this.#takeInTurn(most, new Map(left));
     this.#room = left.size > 0 ? 0 : most - taken.length;
     this.#listeners.fitTo(this.#room);
-    // With room left, the worker soon takes what else has come. If it took nothing, that is of a queue that it may not serve.
+    // A worker with free slots soon claims the other pushed messages. If it claimed nothing, they are from a queue that
+    // it may not serve.
     if (taken.length > 0 && taken.length < most) this.#returnWokenSoon();
     else this.#returnWoken();
     return taken;
@@ -123,7 +126,7 @@ export class QueuesFeed implements AmqpFeed {
     await Promise.all([...this.#all.values()].map((tap) => tap.close()));
   }
 
-  /** `left` says how many may still be taken from a queue. */
+  /** `remaining` says how many may still be fetched from each queue. */
   async #takeInTurn(most: number, left: Map<string, number>): Promise<readonly AmqpDelivery[]> {
     const taken: AmqpDelivery[] = [];
     const waiting = new Map<QueueTap, number>();

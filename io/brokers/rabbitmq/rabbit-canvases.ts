@@ -1,3 +1,5 @@
+// The `CanvasBroker` for RabbitMQ, through which the operator reads the canvases that Celery clients send. Messages
+// stay unacknowledged until they are removed, so RabbitMQ requeues them if the operator dies.
 import type { Redis } from 'ioredis';
 import { revokedIds, terminates } from '#core/celery/control-message.ts';
 import { writeWithReserve } from '../../redis/full-redis.ts';
@@ -27,13 +29,12 @@ const markAll = redisScript(markScript);
 export interface RabbitCanvasesOptions {
   readonly transport: AmqpTransport;
   readonly questions: AsksWorkers;
-  /** The Redis of the books. */
+  /** The Redis that has the in-flight records. */
   readonly client: Redis;
-  /** The prefix of the books. */
+  /** The key prefix in that Redis. */
   readonly prefix: string;
 }
 
-/** The messages of queues for canvases. If this process ends, RabbitMQ returns those that it has handed out. */
 export class RabbitCanvases implements CanvasBroker {
   readonly #options: RabbitCanvasesOptions;
   readonly #keys: BrokerKeys;
@@ -72,7 +73,7 @@ export class RabbitCanvases implements CanvasBroker {
     this.#queues.delete(queue);
   }
 
-  /** RabbitMQ gives no message back that waits in a queue. */
+  /** A waiting message cannot be removed from RabbitMQ, so the ids are only marked as withdrawn. */
   async withdraw(_queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     await answered(markAll.run(this.#options.client, [this.#keys.marked], [MARKED_SECONDS, ...ids]));
     return new Set();

@@ -1,3 +1,6 @@
+// The `Consumer` of a TypeScript worker on RabbitMQ. It fetches a message for each free slot and records it in Redis
+// before the task starts, which drops redelivered copies. Requeued and parked messages are in Redis, and are claimed
+// first.
 import { processTimers } from '../../process-timers.ts';
 import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
@@ -17,17 +20,21 @@ import { openCourier, type RabbitCourier } from './rabbit-courier.ts';
 import { WishedQueues } from './wished-queues.ts';
 
 /**
- * RabbitMQ closes the channel of a message that is not acknowledged within 30 minutes, and delivers it again. So it is
- * acknowledged earlier. From then on only Redis has it.
+ * RabbitMQ closes the channel of a message that is not acknowledged within 30 minutes, and redelivers it. So a long
+ * task's message is acknowledged after this time. From then on only Redis has it.
  */
 const ACKNOWLEDGE_AFTER_MS = 10 * 60_000;
 const LOOK_EVERY_MS = 30_000;
 /**
- * After Redis had nothing to say, a message that wakes the worker is recorded for this long without a claim before it,
- * which saves each step of a chain a round trip. The script that records it looks at the rules and the rest itself.
+ * For this long after an empty claim from Redis, a message that wakes the worker is recorded without another such
+ * claim, which saves each step of a chain a round trip. The script that records it checks the rules and the cordon
+ * itself.
  */
 const TRUST_QUIET_MS = 50;
-/** Messages that were returned are older, so their tags have the lower numbers. */
+/**
+ * Tags of messages from RabbitMQ start here. Messages that were requeued through Redis are older, so they get the lower
+ * numbers.
+ */
 const FIRST_NUMBER = 1e12;
 
 export interface RabbitConsumerOptions extends Omit<RedisConsumerOptions, 'courier'> {
@@ -38,18 +45,15 @@ export interface RabbitConsumerOptions extends Omit<RedisConsumerOptions, 'couri
 
 export interface RabbitConsumer extends Consumer {
   /**
-   * Call it when Redis has no record of these tags. Returns those whose messages belong to others now. The rest was
-   * only forgotten, and is recorded again.
+   * Call it when Redis has no record of these tags. Returns those whose messages now belong to other workers. Redis had
+   * only lost the others, and they are recorded again.
    */
   findLost(tags: readonly string[]): Promise<readonly string[]>;
-  /** Resolves when RabbitMQ has heard which messages are done. */
+  /** Closes the consumer. Resolves when RabbitMQ has received all acknowledgements. */
   end(): Promise<void>;
 }
 
-/**
- * Takes messages from RabbitMQ, and records in Redis which worker has them. Redis also has the messages that were
- * returned or parked, which come first.
- */
+/** Opens a consumer that combines RabbitMQ with a Redis consumer for requeued and parked messages. */
 export async function openRabbitConsumer(options: RabbitConsumerOptions): Promise<RabbitConsumer> {
   const taken = new TakenMessages({ ...options, keys: new BrokerKeys(options.prefix) });
   const courier = openCourier(options, taken);
@@ -70,9 +74,9 @@ class ConsumerOnRabbit implements RabbitConsumer {
   readonly #active: ActiveQueues;
   readonly #waiting = new WaitingCopies<Taken>((message) => this.#leave([message]));
   readonly #acknowledgeAfterMs: number;
-  /** Messages that were returned and taken again, until Redis has said which of them are copies. */
+  /** Messages that were claimed from Redis, until it is known which of them are copies. */
   #unchecked: readonly Delivery[] = [];
-  /** Messages that Redis has not confirmed yet. */
+  /** Messages from RabbitMQ that Redis has not recorded yet. */
   #unconfirmed: readonly Taken[] = [];
   #number = FIRST_NUMBER;
   #quietUntilMs = 0;
@@ -134,7 +138,8 @@ class ConsumerOnRabbit implements RabbitConsumer {
   async settle(batch: readonly Settlement[]): Promise<void> {
     const putBack = batch.flatMap(({ tag, publications }) => this.#taken.putBack(tag, publications));
     await this.#taken.note(putBack, overSeconds.notOver);
-    // If nothing is left to do, the note comes first: a copy may be taken as soon as the message has no holder.
+    // If the settlement only acknowledges, the end is recorded first, because a copy may be claimed as soon as the
+    // message has no holder.
     await this.#taken.noteOver(batch.filter(isOnlyRelease));
     await this.#returned.settle(batch);
     await this.#taken.noteOver(batch.filter((each) => !isOnlyRelease(each)));
@@ -146,13 +151,14 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   publishAhead({ tag, publications, isRetry = false }: Settlement): void {
-    // A retry must follow its stored state, and a requeued message the note that it is no copy.
+    // A retry must wait for its stored state, and a requeued message for the record that it is not a copy.
     if (publications.length === 0 || isRetry || this.#taken.putBack(tag, publications).length > 0) return;
     this.#courier.sendAhead(publications);
   }
 
   async handBack(deliveries: readonly Delivery[]): Promise<void> {
-    // Through Redis, for RabbitMQ may have given a message to another worker already, which took it for a copy.
+    // Requeue through Redis, because RabbitMQ may already have delivered a message to another worker, which dropped it
+    // as a copy.
     await this.#returned.handBack(deliveries);
     this.#taken.release(deliveries.flatMap(({ tag }) => this.#taken.find(tag)));
   }
@@ -166,7 +172,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   takeFrom(queues: readonly string[]): void {
-    // A task that is sent to a queue that does not exist is lost. Celery makes the queue at this moment, too.
+    // A task that is sent to a queue that does not exist is lost. Celery also declares the queue at this point.
     for (const queue of queues) this.#wished.prepare({ queue }).catch(() => undefined);
     this.#active.takeFrom(queues);
   }
@@ -209,7 +215,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     this.#returned.close();
     this.#waiting.clear();
     for (const { tag } of this.#unconfirmed) this.#taken.byTag.delete(tag);
-    // What was returned through Redis must not come from RabbitMQ as well.
+    // Messages that were requeued through Redis must not be redelivered by RabbitMQ as well.
     await this.findLost([...this.#taken.byTag.keys()]).catch(() => undefined);
     await Promise.all([this.#taken.close(), this.#parking.close(), this.#control.close()]);
     await this.#active.close();
@@ -227,10 +233,13 @@ class ConsumerOnRabbit implements RabbitConsumer {
     return returned;
   }
 
-  /** Records what was taken. Returns the messages to run, and drops the others. Repeated by the next claim if it fails. */
+  /**
+   * Records the fetched messages in Redis. Returns those to run, and drops the others. If it fails, the next claim
+   * repeats it.
+   */
   async #confirm(isLate = false): Promise<readonly Delivery[]> {
     const messages = this.#unconfirmed;
-    // In the meantime RabbitMQ may have given them to another worker, which has finished them.
+    // In the meantime RabbitMQ may have redelivered them to another worker, which has finished them.
     const entered = await this.#taken.books.enter(
       isLate ? messages.map((each) => ({ ...each, isAgain: true })) : messages,
     );
@@ -250,7 +259,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
 
   async #takeFromRabbit(room: number): Promise<readonly Delivery[]> {
     if (!this.#waiting.isEmpty) {
-      // RabbitMQ has taken back those whose channel is gone.
+      // RabbitMQ has requeued those whose channel has closed.
       const due = this.#waiting.takeDue(room).filter((each) => this.#taken.isAtRabbit(each));
       this.#unconfirmed = due.map((each) => this.#taken.add(each));
       const awaited = await this.#confirm();
@@ -265,7 +274,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     return this.#confirm();
   }
 
-  /** RabbitMQ may have delivered a returned message to another worker as well. That one is enough. */
+  /** Drops messages from Redis that RabbitMQ has also delivered to another worker. */
   async #withoutCopies(returned: readonly Delivery[]): Promise<readonly Delivery[]> {
     if (returned.length === 0) return returned;
     const again = returned.map(({ tag, queue, text, isLined = false }) => {
@@ -289,7 +298,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     return this.#taken.add({ tag, queue, text, isAgain, delivery, isStillOurs: () => this.#feed.stillHas(delivery) });
   }
 
-  /** Returns messages to RabbitMQ that nobody may run now. */
+  /** Requeues messages in RabbitMQ that no worker may run now. */
   #leave(shut: readonly Taken[]): void {
     if (shut.length > 0) this.#quietUntilMs = 0;
     for (const { tag } of shut) this.#taken.byTag.delete(tag);

@@ -1,3 +1,5 @@
+// Counts, lists and purges the messages of a RabbitMQ queue for users. Those in RabbitMQ can only be counted and
+// purged. Parked, requeued and scheduled messages and dead letters are in Redis, and can also be read.
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { OperatorBroker } from '../operator-broker.ts';
@@ -9,15 +11,12 @@ import type { AmqpTransport } from './amqp-transport.ts';
 export interface RabbitContentsPorts {
   readonly transport: Pick<AmqpTransport, 'waiting' | 'purge'>;
   readonly books: Pick<OperatorBroker, 'contentsOf'>;
-  /** The Redis of the books. */
+  /** The Redis that has the in-flight records. */
   readonly client: Redis;
   readonly prefix: string;
 }
 
-/**
- * What lies in a queue of RabbitMQ. Parked, returned and scheduled messages wait in Redis, and only those can be read. Dead
- * letters are in Redis.
- */
+/** Combines a queue's messages in RabbitMQ with those in Redis. */
 export function contentsOnRabbit(
   { transport, books, client, prefix }: RabbitContentsPorts,
   queue: string,
@@ -25,7 +24,7 @@ export function contentsOnRabbit(
   const keys = new BrokerKeys(prefix);
   const { waiting: returned, parked } = books.contentsOf(queue);
   const unparked = [keys.unparked(queue)];
-  // In the order in which messages return to RabbitMQ, so that none is missed.
+  // Count in the order in which messages return to RabbitMQ, so that none is missed.
   const countInRedis = async (): Promise<number> => (await returned.count()) + (await countMessages(client, unparked));
   return {
     waiting: {
@@ -45,14 +44,14 @@ export function contentsOnRabbit(
     parked: {
       keys: () => parked.keys(),
       cycles: () => parked.cycles(),
-      // What is in the lists of Redis is on its way into the lines, or back to RabbitMQ.
+      // Messages in the Redis lists are on their way into the per-key queues, or back to RabbitMQ.
       count: async () => {
         const [count, inRedis] = [await parked.count(), await countInRedis()];
         if (count === undefined && inRedis === 0) return undefined;
         return { merged: 0, isFull: false, ...count, parked: inRedis };
       },
     },
-    // The leading operator sends the list `back` to RabbitMQ (`LeftMessages`).
+    // The leading operator publishes the messages in this list to RabbitMQ (`LeftMessages`).
     dead: deadLettersIn(client, keys.dead(queue), () => ({ list: keys.back, bell: undefined, routingKey: queue })),
   };
 }

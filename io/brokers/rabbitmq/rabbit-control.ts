@@ -1,3 +1,5 @@
+// Subscribes to Celery's remote control (pidbox) on RabbitMQ, and publishes the replies. Workers use it to serve
+// `celery inspect` and `celery control`, and the operator to receive revokes.
 import { randomUUID } from 'node:crypto';
 import type { Channel } from 'amqplib';
 import {
@@ -14,18 +16,24 @@ import type { AmqpClosable, AmqpTransport } from './amqp-transport.ts';
 import { isForbidden, isLocked } from './amqp-failure.ts';
 import { CeleryExchanges, forbidden, publicationOf, receivedText } from './celery-exchange.ts';
 
-/** After a broken connection the server needs a moment to free a name. */
+/**
+ * How often to try the nodename's own queue, since after a broken connection the server needs a moment to free that
+ * name.
+ */
 const TRIES_FOR_NAME = 5;
 
 export interface RabbitControlOptions {
   readonly transport: Pick<AmqpTransport, 'channel'>;
-  /** The clock of the worker's replies. Default: a new one. */
+  /** The logical clock for the worker's replies. Default: a new one. */
   readonly logicalClock?: LogicalClock;
-  /** Several may listen under the same nodename. Nobody can look for them by it. Default: false. */
+  /**
+   * If true, the queue gets a generated name, so several may subscribe under one nodename, and none can be found by it.
+   * Default: false.
+   */
   readonly isUnnamed?: boolean;
 }
 
-/** Celery's remote control as a worker uses it. */
+/** The receiving side of Celery's remote control. */
 export class RabbitControl {
   readonly #options: RabbitControlOptions;
   readonly #clock: LogicalClock;
@@ -36,7 +44,7 @@ export class RabbitControl {
     this.#clock = options.logicalClock ?? new LogicalClock();
   }
 
-  /** Resolves when the worker first listens. Rejects if the account may not listen. */
+  /** Resolves once the subscription is first active. Rejects if the account may not subscribe. */
   async listen(nodename: string, answer: ControlAnswer): Promise<void> {
     const exchanges = new CeleryExchanges();
     const heard = Promise.withResolvers<undefined>();
@@ -44,7 +52,7 @@ export class RabbitControl {
     const setup = async (channel: Channel): Promise<void> => {
       try {
         await exchanges.use(channel, controlExchange);
-        // Clients and operators find a worker by this name. If another worker has it, this one still has to begin.
+        // Clients and operators find a worker by this queue name. If another worker has it, this one must still start.
         const isUnnamed = this.#options.isUnnamed === true || refusals >= TRIES_FOR_NAME;
         const name = isUnnamed ? '' : `${nodename}.${controlExchange}`;
         const { queue } = await channel.assertQueue(name, { exclusive: true, autoDelete: true, durable: false });
@@ -86,7 +94,7 @@ export class RabbitControl {
       const text = encodeControlReply({ nodename, answer, clock: this.#clock.forward() }, reply, randomUUID());
       channel.publish(replyExchange, reply.routingKey, ...publicationOf(text));
     } catch {
-      // The client that asked gets no answer, as if this worker were away.
+      // The client gets no reply, as if this worker were offline.
     }
   }
 }

@@ -1,3 +1,6 @@
+// Publishes to RabbitMQ the messages that a worker's tasks produce, such as retries and the next steps of a chain. If a
+// queue is full and this worker serves it, the message goes to Redis instead, from where such workers claim first.
+// Otherwise all of them could wait for capacity that only they can free.
 import type { Publication } from '../broker.ts';
 import type { Courier } from '../redis/redis-settlements.ts';
 import type { TakenMessages } from './held-messages/taken-messages.ts';
@@ -6,14 +9,10 @@ import { SureSender } from './sure-sender.ts';
 import { WishedQueues, type WishedQueuesPorts } from './wished-queues.ts';
 
 export interface RabbitCourier extends Courier {
-  /** Begins to send. A later `send` of these publications waits for that, and repeats only what has failed. */
+  /** Starts publishing. A later `send` of these publications waits for that, and repeats only what has failed. */
   readonly sendAhead: (publications: readonly Publication[]) => void;
 }
 
-/**
- * Sends what the tasks of a worker leave behind. If the worker itself serves a full queue, the message goes to Redis, from
- * where such workers take messages first. Otherwise all of them might wait for room that only they can make.
- */
 export function openCourier(
   ports: WishedQueuesPorts & { readonly queues: readonly string[] },
   taken: Pick<TakenMessages, 'byTag' | 'staying'>,

@@ -1,3 +1,4 @@
+// Publishes Celery's monitoring events, which tools such as Flower read, to their exchange on RabbitMQ.
 import { randomUUID } from 'node:crypto';
 import type { ConfirmChannel } from 'amqplib';
 import { encodeEvent, encodeTaskEvents, eventExchange, type CeleryEvent } from '#core/celery/event.ts';
@@ -9,8 +10,8 @@ import { CeleryExchanges, publicationOf } from './celery-exchange.ts';
 const CONFIRM_WITHIN_MS = 5_000;
 
 /**
- * Publishes Celery's events. While there is no connection, or the server lacks memory or disk, they are lost, as kombu's are when nobody listens. All
- * methods throw `BrokerUnavailable`.
+ * Events are lost while there is no connection or the server blocks publishers, as kombu's are when nobody subscribes.
+ * All methods throw `BrokerUnavailable`.
  */
 export class RabbitEvents {
   readonly #transport: Pick<AmqpTransport, 'channel' | 'blockedBecause'>;
@@ -33,7 +34,7 @@ export class RabbitEvents {
     await this.#publish(encodeEvent(event, randomUUID()));
   }
 
-  /** Publishes events of tasks in one message. Resolves to 0 if nobody listens, otherwise to 1. */
+  /** Publishes task events in one message. Resolves to 0 if nobody subscribes, otherwise to 1. */
   publishAll(events: readonly CeleryEvent[]): Promise<number> {
     return this.#publish(encodeTaskEvents(events, randomUUID()));
   }
@@ -49,11 +50,11 @@ export class RabbitEvents {
     const messageId = randomUUID();
     const [body, options] = publicationOf(text);
     return new Promise((resolve, reject) => {
-      // A server without memory or disk says so only to those who have sent something.
+      // A server that is low on memory or disk reports that only to connections that have published.
       const cancel = processTimers.after(CONFIRM_WITHIN_MS, () => reject(new BrokerUnavailable('no answer')));
       const settled = (error: Error | null): void => {
         cancel();
-        // The server returns a message that nobody gets before it confirms it.
+        // The server returns an unroutable message before it confirms it.
         const isUnheard = this.#unheard.delete(messageId);
         if (error === null) resolve(isUnheard ? 0 : 1);
         else reject(new BrokerUnavailable(error.message, { cause: error }));

@@ -1,3 +1,5 @@
+// The `OperatorBroker` for RabbitMQ. RabbitMQ carries the messages and remote control. Everything about workers and
+// their in-flight messages is delegated to a Redis broker (`books`), because RabbitMQ cannot report it.
 import type { Redis } from 'ioredis';
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
 import { processTimers } from '../../process-timers.ts';
@@ -26,12 +28,12 @@ import { withdrawWaiting } from './withdraw-waiting.ts';
 
 export interface RabbitOperatorBrokerOptions {
   readonly transport: AmqpTransport;
-  /** What the Redis of the results records: who has which message, and the messages that were returned. */
+  /** The broker on the Redis of the results, which has the in-flight records and the requeued messages. */
   readonly books: OperatorBroker;
   readonly client: Redis;
-  /** What the keys of these records begin with. */
+  /** The key prefix of these records. */
   readonly prefix: string;
-  /** The prefix of the results, which are in the same database. Default: none. */
+  /** The key prefix of the results, which are in the same database. Default: none. */
   readonly resultPrefix?: string | undefined;
   /** The management API, if the connection names it. */
   readonly management?: ManagementOptions | undefined;
@@ -49,14 +51,11 @@ const traits: BrokerTraits = {
   canWeighForCelery: false,
   mayDropWaiting: true,
   servesHighestFirst: true,
-  // amqplib writes all headers of a message into 64 KiB, and a value may take more room there than in JSON.
+  // amqplib writes all headers of a message into 64 KiB, and a value may be larger there than in JSON.
   mostHeaderBytes: 32 * 1024,
 };
 
-/**
- * RabbitMQ carries messages and remote control. Everything about workers and the messages that they have is read from
- * Redis. RabbitMQ cannot be searched, so a message may be anywhere in a queue that is not empty.
- */
+/** RabbitMQ cannot be searched, so `find` assumes that any message may be in a queue that is not empty. */
 export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): RabbitOperatorBroker {
   const { transport, books, client, prefix, resultPrefix, management } = options;
   const keys = new BrokerKeys(prefix);
@@ -123,7 +122,9 @@ type AnsweredByBooks = Pick<
   | 'messageKeysOf'
 >;
 
-/** The methods that need only Redis. Each is named, so a new method of the interface does not ask Redis unnoticed. */
+/**
+ * The methods that need only Redis. Each is listed, so that a new method of the interface is not delegated unnoticed.
+ */
 function answeredByBooks(books: AnsweredByBooks): AnsweredByBooks {
   return {
     rest: (podUids, forMs) => books.rest(podUids, forMs),
@@ -176,7 +177,7 @@ async function readDepths(ports: DepthsPorts, wanted: DepthsWanted): Promise<Bro
   const counts = new Map([...counted].map(([queue, each]) => [queue, parking.countsOf(queue, each)]));
   const linedQueues = new Set([...(read.linedQueues ?? []), ...toUnpark]);
   const returned = [...read.waiting].flatMap(([queue, count]) => (count > 0 && !linedQueues.has(queue) ? [queue] : []));
-  // A queue that is missing has no count: it is unknown, not empty.
+  // A missing queue has no count: its depth is unknown, not zero.
   const sums = [...counts].map(([queue, { waiting }]) => [queue, waiting + (read.waiting.get(queue) ?? 0)] as const);
   const listeners = new Map([...counts].map((each) => [each[0], each[1].listeners]));
   const ofLines = { lines: parking.linesOf(read, counts), linedQueues };
@@ -190,7 +191,10 @@ function outgoing(entry: OutboxEntry): readonly Outgoing[] {
   return [{ about: entry, queue: destination.queue, priority: destination.priority ?? 0, text }];
 }
 
-/** Sends returned messages to RabbitMQ, where Celery's workers get them. Arpeggio's take them from Redis. */
+/**
+ * Publishes requeued messages from Redis to RabbitMQ, where Celery's workers get them. Arpeggio's workers claim them
+ * from Redis.
+ */
 async function sendLists(
   { client, lists, sender }: { readonly client: Redis; readonly lists: QueueLists; readonly sender: SureSender },
   queue: string,

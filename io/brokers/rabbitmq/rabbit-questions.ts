@@ -1,3 +1,6 @@
+// Broadcasts Celery's remote control commands on RabbitMQ and collects the workers' replies. Unlike Redis, RabbitMQ
+// does not report how many workers received a command. So each known worker that does not reply is looked up by the
+// name of its queue.
 import { randomUUID } from 'node:crypto';
 import type { ConfirmChannel } from 'amqplib';
 import {
@@ -18,17 +21,14 @@ import type { KnownWorkers } from './known-workers.ts';
 
 /** Celery's own clients wait for one second. A busy node gets one second more. */
 const ANSWER_WITHIN_MS = 2_000;
-/** Idle workers answer within milliseconds. A worker of which nothing is known yet gets this time at least. */
+/** Idle workers reply within milliseconds. The wait is at least this long, for workers that are not known yet. */
 const ANSWER_AT_LEAST_MS = 250;
 const LOOK_EVERY_MS = 10;
 const CONNECT_WITHIN_MS = 5_000;
 
 type Workers = Pick<KnownWorkers, 'ready' | 'names' | 'note' | 'isConnected'>;
 
-/**
- * Asks the workers of a broker on RabbitMQ. Unlike Redis it does not say how many workers received a question. So those
- * that are known and do not answer are looked for by the name of their queue.
- */
+/** The sending side of Celery's remote control. */
 export class RabbitQuestions implements AsksWorkers {
   readonly #transport: AmqpTransport;
   readonly #workers: Workers;
@@ -71,7 +71,7 @@ export class RabbitQuestions implements AsksWorkers {
     }
   }
 
-  /** Sends a request to all workers. Resolves when RabbitMQ has it. Throws `BrokerUnavailable`. */
+  /** Sends a request to all workers. Resolves when RabbitMQ has confirmed it. Throws `BrokerUnavailable`. */
   async tell(request: ControlRequest): Promise<void> {
     const channel = await this.#connected();
     const publication = publicationOf(encodeControlRequest(request, randomUUID()));
@@ -128,7 +128,7 @@ export class RabbitQuestions implements AsksWorkers {
     this.#replies.get(reply.ticket)?.push(reply);
   }
 
-  /** The known workers that have not answered all questions when the time is up. */
+  /** Waits for the replies, and returns the known workers that have not replied to all commands in time. */
   async #silentAfterAll(tickets: readonly string[]): Promise<readonly string[]> {
     const beganMs = performance.now();
     for (;;) {

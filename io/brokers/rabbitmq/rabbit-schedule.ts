@@ -1,3 +1,5 @@
+// The operator's schedule of messages with a countdown or eta, when the broker is RabbitMQ. The schedule itself is in
+// the Redis of the results. Due messages are published to RabbitMQ, and revokes are received from there.
 import { isRevoke } from '#core/celery/control-message.ts';
 import type { QueueLists } from '../redis/queue-lists.ts';
 import { RedisSchedule, type RedisScheduleOptions } from '../redis/redis-schedule.ts';
@@ -12,11 +14,10 @@ export interface RabbitScheduleOptions extends Omit<RedisScheduleOptions, 'sendD
   readonly transport: Pick<AmqpTransport, 'channel' | 'tap' | 'publish'>;
   readonly lists: QueueLists;
   readonly resultPrefix?: string | undefined;
-  /** Sends messages, and makes a missing queue as its TaskQueue wants it. */
+  /** Publishes messages, and declares a missing queue as its TaskQueue specifies. */
   readonly queues: Pick<AmqpTransport, 'publish' | 'prepare'>;
 }
 
-/** The schedule is in the Redis of the results. Due messages go to RabbitMQ, and revocations come from there. */
 export function scheduleOnRabbit({ transport, queues, ...redis }: RabbitScheduleOptions): OperatorSchedule {
   const schedule = new RedisSchedule({ ...redis, sendDue: sendDueBy(queues) });
   return {
@@ -27,7 +28,7 @@ export function scheduleOnRabbit({ transport, queues, ...redis }: RabbitSchedule
     turn: (queue, isOn) => schedule.turn(queue, isOn),
     hearRevokes: (heard) => {
       const control = new RabbitControl({ transport, isUnnamed: true });
-      // If the account may not listen, only workers record revocations.
+      // If the account may not subscribe, only workers record revokes.
       control
         .listen('operator@arpeggio', (request) => {
           if (isRevoke(request)) heard(request);

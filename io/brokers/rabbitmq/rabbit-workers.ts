@@ -1,3 +1,5 @@
+// The operator's communication with the workers on a RabbitMQ, both Arpeggio's and Celery's. It queries which tasks
+// they hold, broadcasts revokes, and follows their events to learn which workers exist or shut down.
 import type { Channel } from 'amqplib';
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
@@ -16,25 +18,25 @@ import { greetWorkers } from './greet-workers.ts';
 import { KnownWorkers } from './known-workers.ts';
 import { RabbitQuestions } from './rabbit-questions.ts';
 
-/** How many ids one request contains: a worker looks up each of them before it does anything else. */
+/** How many ids one request contains. A worker looks up each of them before it does anything else. */
 const IDS_A_REQUEST = 100;
 
 export interface RabbitWorkersOptions {
   readonly transport: AmqpTransport;
-  /** The Redis of the books. */
+  /** The Redis that has the in-flight records. */
   readonly client: Redis;
-  /** The prefix of the books. */
+  /** The key prefix in that Redis. */
   readonly prefix: string;
   /** See `InquiryOptions`. */
   readonly settleMs?: number | undefined;
 }
 
-/** The workers on a RabbitMQ, Arpeggio's and Celery's, as the operator talks with them. */
+/** Remote control and events for the workers on one RabbitMQ. */
 export interface RabbitWorkers extends Pick<Broker, 'ask'>, Pick<OperatorBroker, 'hearShutdowns'> {
   readonly questions: AsksWorkers;
-  /** Like `ask`, but workers that may be on their way back after a lost connection do not count. */
+  /** Like `queryWorkers`, but without the grace period for workers that may still be reconnecting. */
   askConnected(ids: ReadonlySet<string>): Promise<Census>;
-  /** Tells all workers not to run these tasks and, unless `terminate` is false, to stop those that run. */
+  /** Revokes these tasks at all workers and, unless `terminate` is false, stops those that run. */
   revoke(ids: ReadonlySet<string>, terminate?: boolean): Promise<void>;
   close(): Promise<void>;
 }
@@ -84,7 +86,10 @@ export function openRabbitWorkers({ transport, client, prefix, settleMs }: Rabbi
   };
 }
 
-/** Calls `seen` with the nodename of each event of a worker, and `left` with the events of those that shut down. */
+/**
+ * Calls `onOffline` with the event of each worker that shuts down, and `onSeen` with the nodename of every other worker
+ * event.
+ */
 async function hearWorkers(
   channel: Channel,
   left: (text: string) => void,

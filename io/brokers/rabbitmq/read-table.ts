@@ -1,6 +1,8 @@
+// Decodes an AMQP field table, such as a message's headers, into JSON values. It replaces amqplib's decoder, which
+// fails on integers as Python's client writes them and rounds large ones.
 import { rawNumber } from '#core/base/json-text.ts';
 
-/** The bytes of a table, and how far they are read. */
+/** The bytes of a table, and the current offset. */
 interface Reader {
   readonly bytes: Buffer;
   at: number;
@@ -9,8 +11,8 @@ interface Reader {
 type Read = (reader: Reader) => unknown;
 
 /**
- * Reads a table, such as a message's headers, as JSON. Numbers keep their digits, as `RawNumber` where JavaScript would
- * lose some. Never throws: what follows a value of an unknown type is left out.
+ * Numbers keep their digits, as `RawNumber` where JavaScript would lose some. Never throws: whatever follows a value of
+ * an unknown type is left out.
  */
 export function readTable(bytes: Buffer): Record<string, unknown> {
   // Not an object literal: a header may be called `__proto__`.
@@ -33,7 +35,7 @@ function readAll(bytes: Buffer, read: Read): void {
   try {
     while (reader.at < bytes.length) read(reader);
   } catch {
-    // The bytes end within a value, or its type is unknown, and with it its length.
+    // The bytes end within a value, or its type and therefore its length is unknown.
   }
 }
 
@@ -55,7 +57,7 @@ const readers: Readonly<Record<string, Read>> = {
   I: fixed(4, (bytes, at) => bytes.readInt32BE(at)),
   i: fixed(4, (bytes, at) => bytes.readUInt32BE(at)),
   l: fixed(8, readLong),
-  // Python's client writes every integer beyond 32 bits so.
+  // Python's client uses this type for every integer beyond 32 bits.
   L: fixed(8, readLong),
   f: fixed(4, (bytes, at) => floating(bytes.readFloatBE(at))),
   d: fixed(8, (bytes, at) => floating(bytes.readDoubleBE(at))),
@@ -95,7 +97,7 @@ function readLong(bytes: Buffer, at: number): unknown {
   return Number.isSafeInteger(Number(value)) ? Number(value) : rawNumber(String(value));
 }
 
-/** JSON has no words for numbers without an end; they become text. */
+/** JSON cannot represent infinity or NaN, so they become strings. */
 function floating(value: number): unknown {
   if (!Number.isFinite(value)) return String(value);
   return Number.isInteger(value) && Math.abs(value) < 1e21 ? rawNumber(`${value}.0`) : value;

@@ -1,3 +1,6 @@
+// Samples the etas of the first messages in a RabbitMQ queue, so that the operator can tell whether its backlog is not
+// due yet. RabbitMQ has no way to peek, so the messages are fetched and then requeued. A message is early if its eta is
+// in the future.
 import type { Redis } from 'ioredis';
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
@@ -13,7 +16,7 @@ import type { QueueTap } from './queue-tap.ts';
 
 export interface SamplePorts {
   readonly transport: Pick<AmqpTransport, 'tap' | 'publish'>;
-  /** The Redis of the books and the results. */
+  /** The Redis that has the in-flight records and the results. */
   readonly client: Redis;
   readonly prefix: string;
   /** Default: none. */
@@ -21,11 +24,13 @@ export interface SamplePorts {
 }
 
 /**
- * `OperatorSchedule.sampleEtas` for a queue that cannot be searched. Takes its first messages while they are early, and
- * gives all back. One that is not early ends the sample and is all of it, because the rest may be like it.
+ * Implements `OperatorSchedule.sampleEtas`. Fetches the queue's first messages for as long as they are early, and
+ * requeues them all. A message that is not early ends the sampling and becomes the whole sample, because the rest may
+ * be like it.
  */
 export async function sampleEtasOnRabbit(ports: SamplePorts, queue: string): Promise<readonly string[]> {
-  // Parking moves early messages into the schedule, and a message that is taken for a look would lose its place.
+  // Skip keyed queues: parking moves their early messages into the schedule, and a sampled message would lose its
+  // position.
   const rule = await answered(ports.client.hget(new BrokerKeys(ports.prefix).traffic, queue));
   if (rule?.includes('{') === true) return [''];
   const tap = ports.transport.tap(queue);
@@ -53,8 +58,9 @@ async function takeWhileEarly(tap: QueueTap): Promise<readonly AmqpDelivery[]> {
 }
 
 /**
- * RabbitMQ marks a returned message as redelivered, and workers drop such a message if its id has run. So a message is
- * sent anew if that could happen. Early ones always are: their place does not matter, and the schedule drops copies.
+ * RabbitMQ marks a requeued message as redelivered, and workers drop such a message if its id has run. So a message is
+ * republished instead if that could happen. Early ones always are, since their position does not matter and the
+ * schedule drops copies.
  */
 async function giveBack(ports: SamplePorts, tap: QueueTap, taken: readonly AmqpDelivery[]): Promise<void> {
   const anew: AmqpDelivery[] = [];
@@ -69,14 +75,14 @@ async function giveBack(ports: SamplePorts, tap: QueueTap, taken: readonly AmqpD
   for (const [at, each] of anew.entries()) tap.release(each, fates[at] === 'Taken' ? 'Done' : 'Back');
 }
 
-/** Looks where the workers of both runtimes look for the earlier run of a redelivered message. */
+/** Checks the keys in which the workers of both runtimes would find an earlier execution of a redelivered message. */
 async function hasRun({ client, prefix, resultPrefix = '' }: SamplePorts, text: string): Promise<boolean> {
   const [id, attempt = ''] = [messageId(text), attemptKey(text)];
   if (id === undefined) return false;
   const keys = new BrokerKeys(prefix);
   const found = await Promise.all([
     client.exists(resultPlaces(resultPrefix)[0] + resultKeyPrefix + id, keys.call(callOf(text, id).call)),
-    // The notes of older workers (`held-messages/older-workers.lua`).
+    // The keys of older workers (`held-messages/older-workers.lua`).
     client.zscore(`${prefix}arp:retried`, attempt),
     client.zscore(`${prefix}arp:done`, `${id}.${attempt.split('.', 1).join('')}`),
   ]).catch(() => [true]);

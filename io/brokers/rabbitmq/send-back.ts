@@ -1,3 +1,5 @@
+// Republishes to RabbitMQ the messages that wait for it in a Redis list, such as those that only a dead Celery worker's
+// unacked set had. The operator runs it. A message leaves the list only after RabbitMQ has confirmed it.
 import type { Redis } from 'ioredis';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { processTimers } from '../../process-timers.ts';
@@ -10,14 +12,14 @@ const TRY_AGAIN_MS = 30_000;
 
 export interface SendBackPorts {
   readonly transport: Pick<AmqpTransport, 'publish'>;
-  /** The Redis of the books. */
+  /** The Redis that has the in-flight records. */
   readonly client: Redis;
   readonly keys: BrokerKeys;
 }
 
 /**
- * Sends messages to RabbitMQ again that only the books of gone Celery workers had. Those that RabbitMQ does not take now
- * stay for the next call. Resolves to the number of sent messages. Throws `BrokerUnavailable`.
+ * Publishes the messages in the list. Those that RabbitMQ does not accept now stay for the next call. Resolves to the
+ * number of published messages. Throws `BrokerUnavailable`.
  */
 export async function sendBack({ transport, client, keys }: SendBackPorts): Promise<number> {
   let [sent, left] = [0, 0];
@@ -26,7 +28,7 @@ export async function sendBack({ transport, client, keys }: SendBackPorts): Prom
     if (texts.length === 0) return sent;
     const fates = await transport.publish(texts.map(publicationOf));
     for (const [at, text] of texts.entries()) {
-      // Another queue may take messages although this one is full or missing.
+      // Continue, since other queues may accept messages although this one is full or missing.
       if (fates[at] !== 'Taken') left += 1;
       else sent += await answered(client.lrem(keys.back, 1, text));
     }
@@ -34,7 +36,7 @@ export async function sendBack({ transport, client, keys }: SendBackPorts): Prom
   }
 }
 
-/** Sends what gone workers left, as an operator does it. */
+/** Runs `sendBack` for the operator, on demand and periodically. */
 export class LeftMessages {
   readonly #ports: SendBackPorts;
   #latest: Promise<unknown> = Promise.resolve();
@@ -44,7 +46,7 @@ export class LeftMessages {
     this.#ports = ports;
   }
 
-  /** As `sendBack`, one call at a time: two would send the same messages. */
+  /** Runs `sendBack`, one call at a time, because two calls would publish the same messages. */
   send(): Promise<number> {
     this.#triedAtMs = processTimers.nowMs();
     const sending = this.#latest.then(() => sendBack(this.#ports));
@@ -53,8 +55,8 @@ export class LeftMessages {
   }
 
   /**
-   * Call it often. Tries again after some time, since RabbitMQ may have been away, and a worker may leave a message when
-   * nobody looks.
+   * Call it often. It publishes once per interval, since RabbitMQ may have been unreachable, and a worker may add a
+   * message at any time.
    */
   sendInTime(): void {
     if (processTimers.nowMs() - this.#triedAtMs >= TRY_AGAIN_MS) this.send().catch(() => undefined);

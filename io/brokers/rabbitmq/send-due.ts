@@ -1,7 +1,9 @@
+// Publishes scheduled messages to RabbitMQ once their countdown or eta is due. The schedule in Redis calls it, and gets
+// for each message true (confirmed), false (refused) or undefined (unknown).
 import type { SendDue } from '../redis/redis-schedule.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 
-/** Sends due messages of the schedule. A missing queue is made, so the next attempt finds it. */
+/** A missing queue is declared, so that the next attempt finds it. */
 export function sendDueBy(transport: Pick<AmqpTransport, 'publish' | 'prepare'>): SendDue {
   return async (messages) => {
     // `publish` rejects only if nothing was sent.

@@ -1,4 +1,6 @@
-/** Tracks which queues have `x-single-active-consumer`. AMQP has no way to ask for the arguments of a queue. */
+// Tracks which RabbitMQ queues have `x-single-active-consumer`, because those must not be read with `basic.get`. AMQP
+// has no way to query the arguments of a queue, so this relies on the TaskQueue's settings and on the server's
+// refusals.
 
 import type { QueueWish } from '../operator-broker.ts';
 import { hasSingleActiveConsumer } from './prepare-queue.ts';
@@ -7,13 +9,13 @@ import { hasSingleActiveConsumer } from './prepare-queue.ts';
 const PROBE_EVERY_MS = 30_000;
 
 export class SingleActiveQueues {
-  /** Taps add the queues whose argument the server's refusal reveals. */
+  /** Queue readers add a queue when a refusal by the server reveals the argument. */
   readonly names: Set<string> = new Set();
   readonly #refusesGet: (queue: string) => Promise<boolean>;
-  /** Only for queues whose TaskQueue lacks the argument. */
+  /** When each queue was last probed. Only for queues whose TaskQueue lacks the argument. */
   readonly #probedAtMs = new Map<string, number>();
 
-  /** `refusesGet` asks the server whether it refuses `basic.get` because of the argument. */
+  /** `refusesGet` probes whether the server refuses `basic.get` because of the argument. */
   constructor(refusesGet: (queue: string) => Promise<boolean>) {
     this.#refusesGet = refusesGet;
   }

@@ -1,9 +1,12 @@
+// At-least-once publishing to RabbitMQ, for the operator and workers. The caller repeats `send` until it succeeds, and
+// only unconfirmed messages are published again. A message that may already have arrived is marked as redelivered, so
+// that workers check it for being a copy.
 import { amqpFromText } from '#core/celery/amqp-message.ts';
 import { markRequeued } from '#core/celery/redelivery.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import type { AmqpPublication, AmqpTransport, Fate } from './amqp-transport.ts';
 
-/** A message with the object that stands for it, if the call has to be repeated. */
+/** A message to publish. `about` is the object that identifies it across repeated calls. */
 export interface Outgoing extends AmqpPublication {
   readonly about: object;
 }
@@ -13,12 +16,12 @@ export interface SenderPorts extends Pick<AmqpTransport, 'publish' | 'prepare'> 
   readonly noteFull?: (queue: string) => void;
 }
 
-/** Sends messages until RabbitMQ has each of them, over several calls if need be, with as few copies as possible. */
+/** Remembers across calls which messages RabbitMQ has confirmed, to create as few copies as possible. */
 export class SureSender {
   readonly #ports: SenderPorts;
   readonly #sent = new WeakSet();
   readonly #kept = new WeakSet();
-  /** Messages that may have arrived. If they are sent again, they say so, and workers look for a copy. */
+  /** Messages that may have arrived. If they are sent again they are marked, so that workers check for a copy. */
   readonly #doubtful = new WeakSet();
 
   constructor(ports: SenderPorts) {
@@ -26,9 +29,9 @@ export class SureSender {
   }
 
   /**
-   * Throws `BrokerUnavailable` unless RabbitMQ has every message. A repeated call sends only the others. As in Celery, a
-   * missing queue is made. If a queue is full and `keeps` it, the caller has to keep the message: returns what stands
-   * for such messages.
+   * Throws `BrokerUnavailable` unless RabbitMQ has confirmed every message. A repeated call sends only the others. As
+   * in Celery, a missing queue is declared. If a queue is full and `retainsIfFull` accepts it, the caller must store
+   * the message instead. Returns the `about` of those messages.
    */
   async send(
     messages: readonly Outgoing[],

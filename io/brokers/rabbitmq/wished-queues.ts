@@ -1,3 +1,5 @@
+// Declares RabbitMQ queues as their TaskQueues specify, and records which queues are full. The declarations are stored
+// in Redis, so that a worker that finds a queue deleted recreates it the same way, even when no operator runs.
 import type { Redis } from 'ioredis';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { BrokerKeys } from '../broker-keys.ts';
@@ -5,20 +7,17 @@ import { answered } from '../redis/answered.ts';
 import type { AmqpPublication, AmqpTransport, Fate, QueueWish } from './amqp-transport.ts';
 import type { SenderPorts } from './sure-sender.ts';
 
-/** How long a queue counts as full after it has refused a message. Whoever sends it tries again earlier. */
+/** How long a queue counts as full after it has refused a message. The publisher retries sooner than that. */
 const FULL_SECONDS = 15;
 
 export interface WishedQueuesPorts {
   readonly transport: Pick<AmqpTransport, 'publish' | 'prepare' | 'compare'>;
-  /** The Redis of the books. */
+  /** The Redis that has the in-flight records. */
   readonly client: Redis;
   readonly prefix: string;
 }
 
-/**
- * Makes queues as their TaskQueues wish. The wishes are in Redis, so that a worker that finds a queue deleted makes it
- * again in the same way, also when no operator runs. Methods throw `BrokerUnavailable`.
- */
+/** Methods throw `BrokerUnavailable`. */
 export class WishedQueues implements SenderPorts {
   readonly #transport: WishedQueuesPorts['transport'];
   readonly #client: Redis;
@@ -30,7 +29,10 @@ export class WishedQueues implements SenderPorts {
     this.#keys = new BrokerKeys(prefix);
   }
 
-  /** Makes the queue of a TaskQueue, and says how it differs from the wish. Without wishes, any queue will do. */
+  /**
+   * Stores the declaration, declares the queue, and says how an existing queue differs. Without special settings, any
+   * existing queue is accepted.
+   */
   async make(wish: QueueWish): Promise<string | undefined> {
     const { queue, ...wished } = wish;
     const [{ wishes }, text] = [this.#keys, JSON.stringify(wished)];
@@ -54,7 +56,7 @@ export class WishedQueues implements SenderPorts {
     this.#client.set(this.#keys.full(queue), '1', 'EX', FULL_SECONDS).catch(() => undefined);
   };
 
-  /** Those of the queues that refused a message a short time ago, because they are full. */
+  /** Returns the queues that recently refused a message because they are full. */
   async findFull(queues: readonly string[]): Promise<ReadonlySet<string>> {
     if (queues.length === 0) return new Set();
     const notes = await answered(this.#client.mget(queues.map((queue) => this.#keys.full(queue))));

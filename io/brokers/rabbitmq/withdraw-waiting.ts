@@ -1,3 +1,5 @@
+// Withdraws waiting tasks when the broker is RabbitMQ, from which a waiting message cannot be removed. Their ids are
+// marked in Redis instead, and from then on no worker starts them.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import { MARKED_SECONDS, type BrokerKeys } from '../broker-keys.ts';
@@ -15,10 +17,7 @@ export interface WithdrawWaitingOptions {
   readonly keys: BrokerKeys;
 }
 
-/**
- * RabbitMQ gives no message back that waits in a queue. So the ids are marked, and from then on no worker begins these
- * tasks. What no worker has is then as good as taken out of its queue. Returns these ids.
- */
+/** Returns the ids that no worker holds, since those are as good as removed from their queue. */
 export async function withdrawWaiting(
   { books, workers, client, keys }: WithdrawWaitingOptions,
   queue: string,
@@ -26,7 +25,7 @@ export async function withdrawWaiting(
 ): Promise<ReadonlySet<string>> {
   const withdrawn = await books.withdraw(queue, ids);
   if (withdrawn.size === ids.size) return withdrawn;
-  // A worker of a pool may end a task that is marked, so those that have begun get no mark.
+  // A worker of a pool may terminate a task that is marked, so those that have started get no mark.
   const begun = await books.find(queue, ids);
   const left = new Set([...ids].filter((id) => !withdrawn.has(id) && !begun.has(id)));
   if (left.size === 0) return withdrawn;

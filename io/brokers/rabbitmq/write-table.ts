@@ -1,3 +1,5 @@
+// Encodes JSON values, such as a message's headers, as an AMQP field table for amqplib, with the number types that
+// Python's client can read.
 import { isRawNumber } from '#core/base/json-text.ts';
 
 /** A value with the type that it has on the wire, in the notation of amqplib. */
@@ -7,8 +9,8 @@ interface Typed {
 }
 
 /**
- * Converts JSON to a table for amqplib. By itself it would choose the shortest type for a number, and many releases of
- * Python's client read a 16-bit number as a string. So numbers get the types that Python's client writes.
+ * By itself amqplib would choose the shortest type for a number, and many releases of Python's client read a 16-bit
+ * number as a string. So numbers get the types that Python's client writes.
  */
 export function tableOf(headers: Readonly<Record<string, unknown>>): Record<string, unknown> {
   return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, fieldOf(value)]));
@@ -19,7 +21,7 @@ function fieldOf(value: unknown): unknown {
   if (isRawNumber(value)) return numberOf(Number(value.rawJSON), value.rawJSON);
   if (Array.isArray(value)) return value.map(fieldOf);
   if (typeof value !== 'object' || value === null) return value;
-  // A user's own key `!` would otherwise be taken for the name of a type.
+  // amqplib would otherwise read a user's own key `!` as the name of a type.
   return { '!': 'object', value: tableOf(value as Record<string, unknown>) } satisfies Typed;
 }
 

@@ -3,7 +3,10 @@ import { isNotPermitted } from '../../redis/not-permitted.ts';
 import { isWrongType } from '../../redis/wrong-type.ts';
 import { BrokerUnavailable } from '../broker.ts';
 
-/** Turns every error of Redis into `BrokerUnavailable`. */
+/**
+ * Awaits a Redis call, and turns any error into `BrokerUnavailable`, the only error that broker methods may throw. Its
+ * flags distinguish a refusal (wrong key type, or no permission) from a server that did not reply.
+ */
 export async function answered<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;

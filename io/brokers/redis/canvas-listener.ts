@@ -1,5 +1,6 @@
 /**
- * The nodename under which an operator listens for revoked canvases and tasks. It hears the questions to workers, so Redis
- * counts it among them. It answers, and whoever counts workers leaves it out.
+ * The Celery nodename under which an operator subscribes to remote control on Redis, to receive revokes of canvases and
+ * tasks. Redis counts it among the receivers of each command, so it replies like a worker, and code that counts workers
+ * leaves it out.
  */
 export const canvasListener = 'canvases@arpeggio-operator';

@@ -1,3 +1,5 @@
+// Requeues the in-flight messages of dead or unresponsive Celery workers, and deletes abandoned unacked sets. Each
+// start of a Celery worker's container records its in-flight messages in its own unacked set in Redis.
 import { redisScript } from '../../redis/redis-script.ts';
 import type { WorkerEnd } from '../broker.ts';
 import { parseBook, type CeleryBook } from '../celery-book.ts';
@@ -9,12 +11,12 @@ import { CeleryQueues, placeIn } from './celery-queues.ts';
 import { handBackHeld, type HandBackPorts } from './hand-back-held.ts';
 import { returnedByRabbit } from './returned-by-rabbit.ts';
 
-/** The member of a book's index that is no message: its score says when the worker last reported. */
+/** The member of an unacked set's index that is not a message. Its score is the time of the worker's last report. */
 export const REPORTED = 'arp:reported';
 
 /**
- * Removes books without messages whose worker does not report. A worker that is about to start enters its own again.
- * ARGV: prefix.
+ * Deletes empty unacked sets whose worker has no lease. A worker that is about to start registers its own again. ARGV:
+ * prefix.
  */
 const removeAbandoned = redisScript(`
 local prefix, list = ARGV[1], ARGV[1] .. 'arp:books'
@@ -28,7 +30,7 @@ end
 return 1
 `);
 
-/** The books of Celery workers: what each start of a container holds. Methods throw `BrokerUnavailable`. */
+/** The unacked sets of all Celery workers on one broker. Methods throw `BrokerUnavailable`. */
 export class CeleryBooks {
   readonly #ports: HandBackPorts;
   readonly #queues: CeleryQueues;
@@ -38,14 +40,17 @@ export class CeleryBooks {
     this.#queues = new CeleryQueues(ports.client, ports.keys);
   }
 
-  /** The books of one pod, the oldest first; by default those of all pods. */
+  /** The unacked sets of one pod, or by default of all pods, the oldest first. */
   async list(podUid?: string): Promise<readonly CeleryBook[]> {
     const names = await answered(this.#ports.client.hkeys(this.#ports.keys.books));
     const books = names.flatMap((name) => parseBook(name) ?? []);
     return books.filter((book) => podUid === undefined || book.podUid === podUid).sort((one, other) => one.n - other.n);
   }
 
-  /** Returns the messages of all starts below `living`. Removes books that nobody needs, also those of other pods. */
+  /**
+   * Requeues the messages of all starts below `firstLiveIncarnation`. Deletes unacked sets that are no longer needed,
+   * also those of other pods.
+   */
   async close(podUid: string, living: number, end: WorkerEnd): Promise<number> {
     const { client, keys } = this.#ports;
     let moved = 0;
@@ -54,12 +59,12 @@ export class CeleryBooks {
       moved += await this.#handBack(book, end);
       await answered(client.del(keys.lease(`${podUid}.${book.n}`)));
     }
-    // A message that could not go back keeps its book, for the next attempt.
+    // A set with a message that could not be requeued stays for the next attempt.
     await answered(removeAbandoned.run(client, [], [keys.list('')]));
     return moved;
   }
 
-  /** Returns the messages of all starts, although the latest may live. */
+  /** Requeues the messages of all starts, although the latest may be alive. */
   async empty(podUid: string, end: WorkerEnd): Promise<number> {
     let moved = 0;
     for (const book of await this.list(podUid)) moved += await this.#handBack(book, end);

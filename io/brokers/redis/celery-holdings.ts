@@ -1,3 +1,5 @@
+// Counts the in-flight messages of Celery workers by worker and queue, for the operator's reading of queue depths. Each
+// message's queue and eta are read from Redis once, and then cached by tag.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { msOf } from '#core/base/iso-date.ts';
@@ -13,8 +15,8 @@ import type { BookTags } from './depths/read-depths.ts';
 const TAGS_A_CALL = 500;
 
 /**
- * Returns for each message the end of its entry and its eta; empty texts if it is gone or has none. KEYS: the book of
- * each message. ARGV: the tag of each message.
+ * Returns the tail of each message's entry and its eta, or empty strings if the entry or the eta is missing. KEYS: the
+ * unacked set of each message. ARGV: the tag of each message.
  */
 const readEnds = redisScript(`
 local found = {}
@@ -27,14 +29,13 @@ end
 return found
 `);
 
-/** What never changes about a message that a Celery worker holds. */
+/** The facts about a Celery worker's in-flight message that never change. */
 interface HeldMessage {
   readonly queue: string;
-  /** When its task may begin, in milliseconds since 1970. */
+  /** When its task may start, in milliseconds since 1970. */
   readonly dueMs: number;
 }
 
-/** Counts the messages in the books of Celery workers. Each message is looked at once only. */
 export class CeleryHoldings {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
@@ -79,7 +80,7 @@ export class CeleryHoldings {
     });
   }
 
-  /** Looks at the messages that are new, and forgets those that are gone. */
+  /** Reads the messages that are new, and evicts those that are no longer in flight. */
   async #learn(books: readonly { readonly book: CeleryBook; readonly tags: readonly string[] }[]): Promise<void> {
     const known = new Map<string, HeldMessage>();
     const fresh: (readonly [book: CeleryBook, tag: string])[] = [];
@@ -111,7 +112,7 @@ export class CeleryHoldings {
   }
 }
 
-/** A message without an eta, or with one that nobody can read, is due at once. */
+/** A message without a readable eta is due immediately. */
 function dueMsOf(eta: string): number {
   return eta === '' ? -Infinity : msOf(eta) || -Infinity;
 }

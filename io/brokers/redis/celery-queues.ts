@@ -1,10 +1,12 @@
+// Finds the queue from which a Celery worker claimed a message, so that it can be counted and requeued. kombu records
+// only the exchange and routing key. The routing key is the queue, unless the sender used its own exchange.
 import type { Redis } from 'ioredis';
 import { fieldsOf, jsonIn } from '#core/base/json-fields.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
 import { BINDING_SEPARATOR } from './redis-control.ts';
 
-/** Where a message was sent, as kombu records it. */
+/** The exchange and routing key with which a message was sent, as kombu records them. */
 export interface MessagePlace {
   readonly exchange: string;
   readonly routingKey: string;
@@ -13,7 +15,7 @@ export interface MessagePlace {
 /** Some senders write null instead of an exchange or a routing key. */
 const atEnd = /,\s*(null|"(?:[^"\\]|\\.)*"),\s*(null|"(?:[^"\\]|\\.)*")\s*\]\s*$/;
 
-/** Reads the place from an entry of kombu's key `unacked`, or from its end. */
+/** Reads the routing from an entry of kombu's key `unacked`, or from the tail of one. */
 export function placeIn(entry: string): MessagePlace | undefined {
   const [, exchange, routingKey] = atEnd.exec(entry.slice(-1_200)) ?? [];
   if (exchange === undefined || routingKey === undefined) return undefined;
@@ -24,14 +26,11 @@ function textIn(json: string): string {
   return (JSON.parse(json) as string | null) ?? '';
 }
 
-/**
- * Finds the queue from which a Celery worker took a message. kombu records only where the message was sent. That is the
- * queue itself, unless the sender used an exchange of its own.
- */
+/** Resolves a routing to a queue, using the worker's queues and kombu's bindings. */
 export class CeleryQueues {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
-  /** The queues of each book's worker. */
+  /** The queues that each worker serves, by the name of its unacked set. */
   readonly #served = new Map<string, readonly string[]>();
 
   constructor(client: Redis, keys: BrokerKeys) {
@@ -53,7 +52,7 @@ export class CeleryQueues {
     const known = this.#served.get(book);
     if (known !== undefined) return known;
     const queues = queuesIn((await answered(this.#client.hget(this.#keys.books, book))) ?? '{}');
-    // A book seldom outlives the others by much.
+    // Clearing the whole cache is enough, since an unacked set seldom outlives the others by much.
     if (this.#served.size > 1_000) this.#served.clear();
     this.#served.set(book, queues);
     return queues;
@@ -77,5 +76,5 @@ function isBound(
   return new RegExp(`^${words.join('\\.')}$`).test(routingKey);
 }
 
-/** Of topic exchanges. */
+/** The wildcards of topic exchanges, as regular expressions. */
 const wildcards: Readonly<Record<string, string>> = { '*': '[^.]+', '#': '.*' };

@@ -1,3 +1,5 @@
+// Redis scripts for a queue's list of dead letters: one sends a dead letter's message to its queue again, and one
+// deletes the dead letters that exceed the retention.
 import type { Redis } from 'ioredis';
 import { failedReason } from '#core/execution/failed-letter.ts';
 import { redisScript } from '../../redis/redis-script.ts';
@@ -7,12 +9,13 @@ import { entryScript, takeEntry } from './list-contents.ts';
 import { ringLua } from '../lua-scripts.ts';
 
 /**
- * Puts the message of a dead letter into a queue. It keeps its id and all that its sender wrote. What it did to workers is
- * forgotten, or it would die again at once. A failed task gets its retries anew, and is no longer marked as delivered
- * before: its stored failure would make it a copy. One header says how often it was sent again, and since when it is dead.
+ * Pushes the message of a dead letter to a queue. It keeps its id and all that its sender wrote. Its counts of deaths
+ * and deliveries are reset, or it would immediately become a dead letter again. A failed task gets its retries back,
+ * and is no longer marked as redelivered, since its stored failure would make it count as a copy. One header says how
+ * often it was sent again, and when it first became a dead letter.
  *
- * The message is changed as text, because it may be longer than anybody wants to load. Its headers stand behind its body,
- * which is base64: quotes that are not escaped stand only around names and values.
+ * The message is edited as a string, because it may be too large to load. Its headers follow its body, which is base64,
+ * so unescaped quotes occur only around names and values.
  */
 const sendAgainScript = entryScript(
   `
@@ -55,7 +58,7 @@ export interface DeadLetterPlace {
 
 export interface LetterTarget {
   readonly list: string;
-  /** The bell of the queue, if workers take from the list. */
+  /** The queue's wake-up list, if workers claim from `list`. */
   readonly bell: string | undefined;
   /** The queue, if the list holds the messages of all queues. A topic exchange may have routed the message by another key. */
   readonly routingKey?: string;
@@ -72,13 +75,13 @@ export function sendLetterAgain(client: Redis, place: DeadLetterPlace, target: L
   });
 }
 
-/** How many letters one call looks at, so that it does not block the server for long. The next call goes on. */
+/** How many dead letters one call checks, so that it does not block the server for long. The next call continues. */
 const LETTERS_A_CALL = 500;
 
 /**
- * Keeps the newest letters, and of those only what died after a certain time. Letters without a time go with the next one
- * that has one. Times are ISO 8601 in UTC, which sort like text. Returns how many letters are gone. KEYS: the list. ARGV:
- * how many to keep, the time or nothing.
+ * Retains the newest dead letters, and of those only the ones after a certain time. A dead letter without a time is
+ * deleted with the next one that has one. Times are ISO 8601 in UTC, which sort as strings. Returns the number deleted.
+ * KEYS: the list. ARGV: how many to retain, and the time or an empty string.
  */
 const dropOld = redisScript(`
 local before = redis.call('LLEN', KEYS[1])
@@ -95,7 +98,7 @@ if old > 0 then redis.call('LTRIM', KEYS[1], 0, -old - 1) end
 return before - redis.call('LLEN', KEYS[1])
 `);
 
-/** Drops old dead letters of a queue, and resolves to their number. Throws `BrokerUnavailable`. */
+/** Deletes the old dead letters of a queue, and resolves to their number. Throws `BrokerUnavailable`. */
 export async function dropOldLetters(client: Redis, list: string, { most, sinceMs }: KeptLetters): Promise<number> {
   const since = sinceMs === undefined ? '' : new Date(sinceMs).toISOString();
   let dropped = 0;

@@ -1,3 +1,6 @@
+// Stores in Redis why worker processes died, such as an OOM kill. A worker records its start time, and the operator
+// matches that to a terminated container and stores the cause. The worker that later fails a task for killing its
+// workers reads the cause. `python/arpeggio_launcher/suspects/causes.py` does the same for Celery workers.
 import type { Redis } from 'ioredis';
 import { workerIn, type ContainerEnd } from '#core/deaths/container-end.ts';
 import type { KeptCause } from '#core/deaths/death-cause.ts';
@@ -5,15 +8,14 @@ import { writeBounded } from '../../redis/full-redis.ts';
 import { KEPT_STARTS, type BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
 
-/** In the hash of a pod, the number of a worker has the time at which it began, and this before the number its cause. */
+/**
+ * In a pod's hash, the field `<n>` has the start time of worker process n, and the field with this prefix has its cause
+ * of death.
+ */
 export const CAUSE_FIELD = 'cause:';
 const causeField = (n: number): string => `${CAUSE_FIELD}${n}`;
 
-/**
- * Why the workers of pods died. A worker notes when it began, the operator finds its container by that time, and the
- * worker that gives up a task reads the cause. `python/arpeggio_launcher/suspects/causes.py` is the other worker. Methods
- * throw `BrokerUnavailable`.
- */
+/** Methods throw `BrokerUnavailable`. */
 export class DeathCauses {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
@@ -36,7 +38,7 @@ export class DeathCauses {
     const began = new Map(fields.flatMap(([n, atMs]) => (/^\d+$/.test(n) ? [[Number(n), Number(atMs)] as const] : [])));
     for (const end of ends) {
       const n = workerIn(end, began);
-      // What a kubelet has seen is not replaced by what happened to the pod afterwards.
+      // A cause that the kubelet reported is not overwritten by what happened to the pod afterwards.
       const write = end.untilMs === undefined ? 'HSETNX' : 'HSET';
       if (n !== undefined) await answered(writeBounded(this.#client, [[write, key, causeField(n), end.cause]]));
     }

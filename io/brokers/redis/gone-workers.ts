@@ -1,13 +1,15 @@
+// Finds the in-flight messages of a pod's dead or unresponsive TypeScript workers by their tags, and requeues them.
+// `celery-books.ts` does the same for Celery workers.
 import type { WorkerEnd } from '../broker.ts';
 import { byTaking, parseTag } from '../delivery-tag.ts';
 import { wasBegun } from '../lost-messages.ts';
 import { answered } from './answered.ts';
 import { handBackHeld, type HandBackPorts } from './hand-back-held.ts';
 
-/** Workers renew their claimed messages this often. */
+/** How often workers renew their claimed messages. */
 const RENEWED_EVERY_MS = 2_000;
 
-/** Returns the messages of gone workers to their queues, and records which tasks may have killed a worker that died. */
+/** Requeues the messages of dead workers, and records which tasks may have killed a worker. */
 export class GoneWorkers {
   readonly #ports: HandBackPorts;
 
@@ -16,8 +18,8 @@ export class GoneWorkers {
   }
 
   /**
-   * Returns the messages of all worker processes whose number is below the pod's counter. Resolves to the number of
-   * messages.
+   * Requeues the messages of all worker processes whose number is below the pod's incarnation counter. Resolves to the
+   * number of messages.
    */
   async handBack(podUid: string, end: WorkerEnd): Promise<number> {
     const { client, keys } = this.#ports;
@@ -25,7 +27,7 @@ export class GoneWorkers {
     return this.#moveAll(podUid, living, end);
   }
 
-  /** Returns the messages of all worker processes, although the latest may live. */
+  /** Requeues the messages of all worker processes, although the latest may be alive. */
   takeBack(podUid: string): Promise<number> {
     return this.#moveAll(podUid, Infinity, 'Stopped');
   }
@@ -45,7 +47,7 @@ export class GoneWorkers {
     return handBackHeld(this.#ports, held, end);
   }
 
-  /** The tags of worker processes below `living`, in the order in which the messages were claimed. */
+  /** The tags of worker processes below `firstLiveIncarnation`, in the order in which the messages were claimed. */
   async #tagsOf(podUid: string, living: number): Promise<readonly string[]> {
     const { client, keys } = this.#ports;
     const tags = await answered(client.hkeys(keys.unacked));
@@ -57,7 +59,7 @@ export class GoneWorkers {
   }
 }
 
-/** The latest moment that a score may stand for. That of a claim is cut to whole seconds. */
+/** The latest time that a score may represent, since the score of a claim is truncated to whole seconds. */
 function latestOf(scoreMs: number): number {
   return scoreMs % 1_000 === 0 ? scoreMs + 999 : scoreMs;
 }

@@ -1,3 +1,6 @@
+// Requeues the in-flight messages of a dead or stopped worker at the front of their queues, in their original order. If
+// the worker died, its started tasks are marked as the cause or as suspects. It serves both TypeScript and Celery
+// workers, and can be repeated after an interruption.
 import type { Redis } from 'ioredis';
 import type { Loss } from '#core/celery/redelivery.ts';
 import { suspicionIn } from '#core/celery/suspicion.ts';
@@ -14,24 +17,24 @@ import { heldText, restoration, type LostMessage, type Move } from './restoratio
 
 const handBackAll = redisScript(handBackLua);
 
-/** The messages of gone worker processes. */
+/** The in-flight messages of a pod's dead worker processes. */
 export interface HeldMessages {
   /** The latest of these processes: `<podUID>.<n>`. */
   readonly incarnation: string;
   readonly book: Book;
   /** In the order in which the messages were claimed. */
   readonly tags: readonly string[];
-  /** The queue of a message, by its tag and its entry in the book. */
+  /** The queue of a message, given its tag and its entry in the in-flight record. */
   readonly queueOf: (held: HeldEntry) => Promise<string | undefined>;
-  /** Whether the worker may have begun the task, by the text of its message and the score of the message. */
+  /** Whether the worker may have started the task, given the text of its message and its score in the index. */
   readonly mayHaveBegun: (text: string, scoreMs: number) => boolean;
   /** Where a message goes. Default: back to the list of its priority. */
   readonly restore?: (lost: LostMessage, tag: string) => Move;
 }
 
-/** What the messages of gone workers say about the end of these workers. */
+/** What the in-flight messages reveal about the tasks that ran when the worker ended. */
 interface Gone {
-  /** The tags of the tasks that had begun. */
+  /** The tags of the tasks that had started. */
   readonly begun: ReadonlySet<string>;
   /** Earlier deaths that some of these tasks are suspects of. */
   readonly deaths: ReadonlySet<string>;
@@ -44,14 +47,14 @@ export interface HandBackPorts {
 }
 
 /**
- * Returns messages of gone workers to the front of their queues, and records which tasks may have killed a worker that
- * died. Resolves to the number of messages. Throws `BrokerUnavailable`.
+ * Requeues the messages, and records which tasks may have killed the worker. Resolves to the number of messages. Throws
+ * `BrokerUnavailable`.
  */
 export async function handBackHeld(ports: HandBackPorts, held: HeldMessages, end: WorkerEnd): Promise<number> {
   if (held.tags.length === 0) return 0;
   const { client, keys } = ports;
   const { begun, deaths } = await lookInto(client, held);
-  // An earlier, interrupted attempt recorded its suspects. Some of their messages are back in their queues already.
+  // An earlier, interrupted attempt may have recorded its suspects, and already requeued some of their messages.
   const recorded = Number(await answered(client.hget(keys.deaths, held.incarnation)));
   const tasks = Math.max(begun.size, recorded);
   const loss = lossOf(end, held.incarnation, tasks);
@@ -60,7 +63,7 @@ export async function handBackHeld(ports: HandBackPorts, held: HeldMessages, end
   // From the newest to the oldest: each message goes to the very front, so the oldest ends up first.
   for await (const part of heldEntries(client, held.book.unacked, held.tags.toReversed()))
     moved += await move(ports, held, { part, lossOfTag: (tag) => (begun.has(tag) ? loss : undefined) });
-  // A suspect of an earlier death that did not run this time is not the reason, so these investigations end.
+  // A suspect of an earlier death that did not run this time is not the cause, so these investigations end.
   const closed = [...deaths].filter((death) => death !== loss.suspicion?.death);
   if (loss.suspicion !== undefined && closed.length > 0) await answered(client.hdel(keys.deaths, ...closed));
   return moved;

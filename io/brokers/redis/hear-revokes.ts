@@ -1,12 +1,14 @@
+// Subscribes the operator to Celery's remote control on Redis, so that it receives the revokes that clients broadcast
+// to workers.
 import { isRevoke, type ControlRequest } from '#core/celery/control-message.ts';
 import { canvasListener } from './canvas-listener.ts';
 import type { RedisControl } from './redis-control.ts';
 
-/** Calls `heard` with each revoke that is sent to all workers. Rejects if the account may not listen. */
+/** Calls `onRevoke` with each revoke that is sent to all workers. Rejects if the account may not subscribe. */
 export function hearRevokesBy(control: RedisControl, heard: (request: ControlRequest) => void): Promise<void> {
   return control.listen(canvasListener, (request) => {
     if (isRevoke(request)) heard(request);
-    // Only the operator's own questions are answered. For everybody else there is no worker here.
+    // Reply only to the operator's own commands. Other clients must not see a worker here.
     return request.reply?.routingKey.startsWith('arpeggio-') === true ? {} : undefined;
   });
 }

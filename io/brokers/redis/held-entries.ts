@@ -1,3 +1,5 @@
+// Reads in-flight messages by tag from a Redis hash in the format of kombu's `unacked`. It reads in batches that are
+// limited in bytes, because a few large messages could exceed the maximum reply size.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
@@ -6,8 +8,8 @@ import { answered } from './answered.ts';
 const TAGS_A_CALL = 500;
 
 /**
- * Returns the entries of the first tags, as many as fit into the bytes, but at least one. A missing entry is an empty
- * text. KEYS: unacked. ARGV: the most bytes, then the tags.
+ * Returns the entries of the first tags, as many as fit into the byte limit, but at least one. A missing entry is an
+ * empty string. KEYS: unacked. ARGV: the byte limit, then the tags.
  */
 const readFirst = redisScript(`
 local entries, bytes = {}, 0
@@ -22,10 +24,7 @@ return entries
 /** A tag with its entry in kombu's key `unacked`. */
 export type HeldEntry = readonly [tag: string, entry: string];
 
-/**
- * The entries of these tags in kombu's key `unacked`, in the same order. They come in parts, because a few large
- * messages may exceed the longest answer. Throws `BrokerUnavailable`.
- */
+/** Yields the entries of these tags in batches, in the same order. Throws `BrokerUnavailable`. */
 export async function* heldEntries(
   client: Redis,
   unacked: string,

@@ -1,3 +1,5 @@
+// Looks up the tasks that the workers of one pod have in flight, in the shared in-flight record and in the unacked sets
+// of its Celery workers.
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../broker-keys.ts';
 import { parseBook } from '../celery-book.ts';
@@ -7,10 +9,10 @@ import { answered } from './answered.ts';
 import { heldEntries } from './held-entries.ts';
 import { heldText } from './restoration.ts';
 
-/** A person does not read more than this. */
+/** Maximum number of ids that are returned. A user would not read more. */
 const MOST_IDS = 1_000;
 
-/** The ids, as the engine knows them, of the tasks that workers of this pod have claimed. Throws `BrokerUnavailable`. */
+/** The encoded ids of the tasks that workers of this pod have claimed. Throws `BrokerUnavailable`. */
 export async function heldIds(client: Redis, prefix: string, podUid: string): Promise<readonly string[]> {
   const ids: string[] = [];
   for await (const texts of heldTexts(client, prefix, podUid, MOST_IDS))
@@ -32,7 +34,7 @@ export async function heldMessage(
   return undefined;
 }
 
-/** The messages of a pod in parts, at most `most` of each book. */
+/** Yields the messages of a pod in batches, at most `maxPerRecord` from each in-flight record. */
 async function* heldTexts(
   client: Redis,
   prefix: string,

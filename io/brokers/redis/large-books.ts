@@ -1,24 +1,23 @@
+// Reads and caches the tags of Celery workers that hold very many messages, such as tasks that wait for their eta. One
+// call for all of them would block other Redis clients for too long, so they are read in batches, and seldom unless
+// their number changes.
 import type { Redis } from 'ioredis';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
 import type { BookTags } from './depths/read-depths.ts';
 
 const TAGS_A_CALL = 5_000;
-/** How long tags are used after the number of messages has changed, and how long otherwise. */
+/** How long cached tags are used if the number of messages has changed, and how long otherwise. */
 const CHANGED_MS = 1_000;
 const UNCHANGED_MS = 10_000;
 
 interface ReadTags {
   readonly tags: readonly string[];
-  /** How many messages the book held then. */
+  /** How many messages the unacked set held when the tags were read. */
   readonly count: number;
   readonly atMs: number;
 }
 
-/**
- * The tags of Celery workers that hold very many messages, for example tasks that wait for their eta. One call for all
- * of them would block other clients for too long, so they are read in parts, and only after a change.
- */
 export class LargeBooks {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
@@ -46,7 +45,7 @@ export class LargeBooks {
   async #read(name: string): Promise<readonly string[]> {
     const index = this.#keys.book(name).unackedIndex;
     const tags = new Set<string>();
-    // From the newest to the oldest: a message that is removed meanwhile does not hide another one.
+    // From the newest to the oldest, so that a message that is removed meanwhile does not cause another to be skipped.
     for (let at = 0; ; at += TAGS_A_CALL) {
       const part = await answered(this.#client.zrevrange(index, at, at + TAGS_A_CALL - 1));
       for (const tag of part) tags.add(tag);

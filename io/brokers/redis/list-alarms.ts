@@ -1,9 +1,10 @@
+// Notifies the operator when a Redis list has a message, without removing the message. It uses a blocking command, so
+// each list needs its own client.
 import type { Redis } from 'ioredis';
 
-/** Less than the time after which a client takes a silent server for gone. */
+/** Shorter than the time after which a client treats an unresponsive server as dead. */
 const BLOCK_SECONDS = 10;
 
-/** Waits for messages in lists without taking them. Each list needs a client of its own. */
 export class ListAlarms {
   readonly #open: () => Redis;
   readonly #clients = new Map<string, Redis>();
@@ -13,13 +14,13 @@ export class ListAlarms {
     this.#open = open;
   }
 
-  /** Calls `ring` once, when the list has a message or after some seconds. It is not called after a failure. */
+  /** Calls `wake` once, when the list has a message or after some seconds. It is not called after a failure. */
   set(list: string, ring: () => void): void {
     if (this.#waiting.has(list)) return;
     const client = this.#clients.get(list) ?? this.#open();
     this.#clients.set(list, client);
     this.#waiting.add(list);
-    // Moving the oldest message to where it is changes nothing.
+    // Moving the oldest message to its own position blocks until there is one, and changes nothing.
     client
       .blmoveBuffer(list, list, 'RIGHT', 'RIGHT', BLOCK_SECONDS)
       .finally(() => this.#waiting.delete(list))

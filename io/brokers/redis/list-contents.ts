@@ -1,21 +1,24 @@
+// Reads, finds and removes single entries of a Redis list, for showing a queue's messages and dead letters to users. An
+// entry is identified by a fingerprint, its `mark`. All work is done in batches, so that large messages do not block
+// the server.
 import type { Redis } from 'ioredis';
 import { markLength } from '#core/queue-contents/content-name.ts';
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import { redisScript, type RedisScript } from '../../redis/redis-script.ts';
 import { answered } from './answered.ts';
 
-/** A longer entry is read without its middle. */
+/** A larger entry is read without its middle. */
 export const WHOLE_BYTES = 64 * 1024;
 export const HEAD_BYTES = 4 * 1024;
-/** The headers of a message stand behind its body. */
+/** The headers of a message follow its body. */
 export const TAIL_BYTES = 32 * 1024;
-/** One call looks at so many entries at most, and stops after about so many bytes. */
+/** One call reads at most this many entries, and stops after about `BATCH_BYTES`. */
 const ENTRIES_A_CALL = 200;
 const BYTES_A_CALL = 4 * 1024 * 1024;
 
 /**
- * The mark of an entry. It covers the length and both ends, in which the messages of Celery differ: hashing 100 MB would
- * block the server.
+ * Computes the fingerprint of an entry. It covers only the length and both ends, in which Celery's messages differ,
+ * because hashing 100 MB would block the server.
  */
 const markFunction = `
 local function mark(text)
@@ -24,7 +27,7 @@ local function mark(text)
 end
 `;
 
-/** KEYS: a list. ARGV: how many of the oldest entries to skip, the most entries. */
+/** KEYS: a list. ARGV: how many of the oldest entries to skip, and the maximum number of entries. */
 const readPart = redisScript(`${markFunction}
 local found, bytes = {}, 0
 for i = 1, tonumber(ARGV[2]) do
@@ -43,8 +46,8 @@ return found
 type Found = readonly [mark: string, bytes: number, head: string, tail?: string];
 
 /**
- * Reads entries of a list, the oldest first, after skipping `passed` of them. Returns as many as fit into one answer, so
- * call it again for the rest. Empty when nothing is left. Throws `BrokerUnavailable`.
+ * Reads entries of a list, the oldest first, after skipping `passed` of them. Returns as many as fit into one reply, so
+ * call it again for the rest. Empty when none remain. Throws `BrokerUnavailable`.
  */
 export async function readEntries(
   client: Redis,
@@ -57,8 +60,8 @@ export async function readEntries(
 }
 
 /**
- * Finds an entry by its mark, and counts the entries up to it, or all if there is none. Begins with the oldest, as those do
- * who go through a whole list.
+ * Finds an entry by its mark, and counts the entries up to it, or all if there is none. Starts with the oldest, as
+ * callers do that go through a whole list.
  */
 export async function findEntry(
   client: Redis,
@@ -66,7 +69,7 @@ export async function findEntry(
   mark: string,
 ): Promise<{ readonly entry: ListEntry | undefined; readonly count: number }> {
   for (let count = 0; ;) {
-    // Who goes through all entries and removes each finds the next one at the end.
+    // The first batch is small, because a caller that removes all entries in order finds each among the oldest.
     const most = count === 0 ? 4 : ENTRIES_A_CALL;
     const entries = await readEntries(client, list, { passed: count, most });
     if (entries.length === 0) return { entry: undefined, count };
@@ -77,9 +80,12 @@ export async function findEntry(
 }
 
 /**
- * Looks for an entry and does something with it, all or nothing. `action` is Lua: `text` is the entry, and `KEYS[2]` and
- * the following are its own. `functions` are those that it calls. Returns 1 when it was found, 0 when the list has more entries to look
- * at, -1 when it has none. KEYS: a list. ARGV: how many of the oldest entries to skip, the most entries, the mark, and those of the action.
+ * Builds a script that finds an entry, runs `action` on it and removes it, atomically. `action` is Lua, in which `text`
+ * is the entry, and `KEYS[2]` and the following keys are its own. `functions` are those that it calls. The script
+ * returns 1 if it found the entry, 0 if the list has more entries to check, and -1 if it has none.
+ *
+ * KEYS: a list. ARGV: how many of the oldest entries to skip, the maximum number of entries, the mark, and the
+ * arguments of the action.
  */
 export function entryScript(action: string, functions = ''): RedisScript {
   return redisScript(`${markFunction}${functions}
@@ -98,7 +104,7 @@ return 0
 
 const removeEntry = entryScript('');
 
-/** Runs an `entryScript`, part by part. Resolves to whether the entry was there. Throws `BrokerUnavailable`. */
+/** Runs an `entryScript`, batch by batch. Resolves to whether the entry was there. Throws `BrokerUnavailable`. */
 export async function takeEntry(
   client: Redis,
   { list, mark }: { readonly list: string; readonly mark: string },

@@ -1,10 +1,12 @@
+// Presents several Redis lists as one sequence of entries that can be counted, paged and searched. It implements
+// `QueueEntries`, through which users list what a queue contains.
 import type { Redis } from 'ioredis';
 import type { EntryRange, PlacedEntry, QueueEntries, RemovableEntry } from '../queue-contents.ts';
 import { answered } from './answered.ts';
 import { dropEntry, findEntry, readEntries } from './list-contents.ts';
 import { countMessages } from './queue-backlog.ts';
 
-/** The entries of several Redis lists as one sequence. `listsOf` names the lists anew for each call. */
+/** `listsOf` is called again for each operation. */
 export function entriesOfLists(client: Redis, listsOf: () => Promise<readonly string[]>): QueueEntries {
   return {
     count: async () => countMessages(client, await listsOf()),

@@ -1,3 +1,5 @@
+// A cursor over a Redis list of canvas messages, which the operator uses to search behind the front of a queue. It
+// reads each message once, the oldest first, and notices when another client has removed one that it has read.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
@@ -7,20 +9,19 @@ import { answered } from './answered.ts';
 
 const searchList = redisScript(searchListLua);
 const PAGE_BYTES = 1024 * 1024;
-/** The newest messages are the ones that are taken out, so earlier marks are kept to go on from. */
+/** The most recently read messages are the ones that get removed, so earlier marks are retained to resume from. */
 const MOST_MARKS = 1_000;
 
 export interface Marked {
-  /** Empty if it is too long. */
+  /** Empty if the message is too large. */
   readonly text: string;
   readonly mark: string;
 }
 
-/** Reads each message of a list once, the oldest first, and notices when somebody else has taken one of those out. */
 export class ListSearch {
   readonly #client: Redis;
   readonly #list: string;
-  /** How many of the oldest messages were read, and the hashes of the last of them. */
+  /** How many of the oldest messages were read, and the hashes (marks) of the last of them. */
   #passed = 0;
   #marks: string[] = [];
   #most = 1;
@@ -29,7 +30,10 @@ export class ListSearch {
     [this.#client, this.#list] = [client, list];
   }
 
-  /** The next messages, unless `readsOn` is false. Undefined if the search has lost its place. Throws `BrokerUnavailable`. */
+  /**
+   * Returns the next messages, or none if `fetchesMore` is false. Undefined if the search has lost its position. Throws
+   * `BrokerUnavailable`.
+   */
   async next(readsOn: boolean): Promise<readonly Marked[] | undefined> {
     const args = [this.#passed, this.#marks.at(-1) ?? '', readsOn ? this.#most : 0, PAGE_BYTES, limits.fetchedBytes];
     const answer = (await answered(searchList.run(this.#client, [this.#list], args))) as readonly string[] | null;
@@ -40,12 +44,12 @@ export class ListSearch {
     }));
     this.#passed += found.length;
     this.#marks = [...this.#marks, ...found.map(({ mark }) => mark)].slice(-MOST_MARKS);
-    // Redis copies all that is asked for, so long messages come in short pages.
+    // Redis copies all that is requested, so large messages come in short pages.
     this.#most = Math.min(MOST_CANVASES, Math.max(1, 2 * found.length));
     return found;
   }
 
-  /** Call it when a message was taken out: one that was found, or without `mark` the oldest. */
+  /** Call it when a message was removed: one that was found, or without `mark` the oldest. */
   noteRemoved(mark?: string): void {
     this.#passed = Math.max(0, this.#passed - 1);
     const at = mark === undefined ? -1 : this.#marks.lastIndexOf(mark);

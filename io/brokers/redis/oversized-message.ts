@@ -1,16 +1,18 @@
+// Detects and removes a message at the front of a Redis list that is too large for the operator to read. Such a message
+// would otherwise block its queue of canvases.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { answered } from './answered.ts';
 
-/** A message that is too long for an answer to the operator. It is known by its id and its first characters. */
+/** A message that is too large to read. Only its id and its first characters are known. */
 export interface OversizedMessage {
-  /** Empty if the message does not say it. */
+  /** Empty if the message has no id. */
   readonly id: string;
   readonly start: string;
 }
 
-/** Both scripts look at the oldest message of a list. KEYS: the list. ARGV: the most bytes that can be read. */
+/** Both scripts check the oldest message of a list. KEYS: the list. ARGV: the maximum size that can be read. */
 const lookAtOldest = `
 local text = redis.call('LINDEX', KEYS[1], -1)
 if not text or #text <= tonumber(ARGV[1]) then return false end
@@ -20,7 +22,7 @@ local id = at and string.match(text, '^"id":%s*"([^"]*)"', at) or ''
 const find = redisScript(`${lookAtOldest} return {id, string.sub(text, 1, 1000)}`);
 const remove = redisScript(`${lookAtOldest} if id == ARGV[2] then redis.call('RPOP', KEYS[1]) end`);
 
-/** The oldest message of a list, if it is longer than any that can be read. Throws `BrokerUnavailable`. */
+/** Returns the oldest message of a list, if it is too large to read. Throws `BrokerUnavailable`. */
 export async function findOversized(client: Redis, list: string): Promise<OversizedMessage | undefined> {
   const [id, start] = ((await answered(find.run(client, [list], [limits.messageBytes]))) ?? []) as readonly string[];
   return id === undefined ? undefined : { id, start: (start ?? '').replaceAll('\uFFFD', '?') };

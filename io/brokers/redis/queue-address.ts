@@ -1,3 +1,5 @@
+// Maps a message's destination (queue and priority) to Redis keys: the list that gets the message, and the wake-up list
+// of its queue.
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { BrokerKeys } from '../broker-keys.ts';
@@ -13,7 +15,7 @@ export interface RedisQueues {
   readonly lists: Pick<QueueLists, 'listFor' | 'listForCelery'>;
 }
 
-/** The addresses of one connection's queues. */
+/** Returns a function that resolves destinations for one connection. */
 export function addressesOf({ db, prefix, lists }: RedisQueues): (destination: Destination) => QueueAddress {
   const keys = new BrokerKeys(prefix);
   return ({ queue, priority, isForCelery }) => {
@@ -23,7 +25,7 @@ export function addressesOf({ db, prefix, lists }: RedisQueues): (destination: D
   };
 }
 
-/** An entry of an outbox, addressed for the broker that it goes to. */
+/** Resolves an outbox entry to the keys of the broker that it goes to. */
 export function pushedMessage(
   { destination, message }: OutboxEntry,
   addressOf: (destination: Destination) => QueueAddress,

@@ -1,8 +1,9 @@
+// Counts or purges all waiting messages in the Redis lists of a queue, atomically. A key that is not a list is ignored.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import { answered } from './answered.ts';
 
-/** Returns the number of messages, and with ARGV[1] deletes them. KEYS: the lists of a queue. */
+/** Returns the number of messages, and deletes them if ARGV[1] is `drop`. KEYS: the lists of a queue. */
 const countAll = redisScript(`
 local count = 0
 for _, key in ipairs(KEYS) do
@@ -20,7 +21,7 @@ export async function countMessages(client: Redis, lists: readonly string[]): Pr
   return Number(await answered(countAll.run(client, lists, [])));
 }
 
-/** Drops all messages of these lists at once, and resolves to their number. Throws `BrokerUnavailable`. */
+/** Deletes all messages in these lists, and resolves to their number. Throws `BrokerUnavailable`. */
 export async function dropMessages(client: Redis, lists: readonly string[]): Promise<number> {
   return Number(await answered(countAll.run(client, lists, ['drop'])));
 }

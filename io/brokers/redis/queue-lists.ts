@@ -1,3 +1,6 @@
+// Works out the names of the Redis lists of a Celery queue, one for each priority step. Applications can configure
+// these names (`priority_steps`, `sep`), so they come from the connection or are learned from kombu's bindings.
+// Arpeggio reads all possible lists, and publishes to those that the application reads.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import {
@@ -12,14 +15,14 @@ import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
 
-/** How often to read bindings again, at one command for each queue. Only an app with another separator changes them. */
+/** How often bindings are reread, at one command for each queue. Only an app with another separator changes them. */
 const LEARN_EVERY_MS = 5_000;
 /**
- * How often to look while a queue has no binding yet: an application declares its queues at its start, perhaps just
- * before a task is sent to it.
+ * How often a queue without a binding is checked. An application declares its queues at its start, perhaps just before
+ * a task is sent to it.
  */
 const LEARN_FIRST_EVERY_MS = 100;
-/** The most bindings to read for a queue. An exchange with the queue's name may have more. */
+/** Maximum number of bindings to read for a queue. An exchange with the queue's name may have more. */
 const MOST_BINDINGS = 50;
 /**
  * How many queues one call covers. Separate calls for thousands of queues would cost more than everything else that is
@@ -28,8 +31,8 @@ const MOST_BINDINGS = 50;
 const QUEUES_A_CALL = 200;
 
 /**
- * Returns the bindings of each queue; nothing for those that cannot be read. KEYS: the bindings of the queues. ARGV:
- * the most bindings for each.
+ * Returns the bindings of each queue, or nil for those that cannot be read. KEYS: the bindings of the queues. ARGV: the
+ * maximum number for each.
  */
 const readBindings = redisScript(`
 local found, areMissing = {}, #KEYS > 1 and redis.pcall('EXISTS', unpack(KEYS)) == 0
@@ -47,10 +50,7 @@ export interface QueueListsOptions {
   readonly told?: PriorityLists | undefined;
 }
 
-/**
- * The Redis lists of Celery's queues. Applications can configure their names (`priority_steps`, `sep`). Arpeggio finds
- * messages under all of these names, and sends messages to the lists that the applications read.
- */
+/** The list names of one connection's queues. */
 export class QueueLists {
   readonly #client: QueueListsOptions['client'];
   readonly #keys: BrokerKeys;
@@ -70,8 +70,8 @@ export class QueueLists {
   }
 
   /**
-   * The list for a message to a queue that only Celery workers serve. If the connection says nothing about them, what
-   * was learned from their bindings counts.
+   * The list for a message to a queue that only Celery workers serve. If the connection does not describe them, the
+   * separator learned from their bindings is used.
    */
   listForCelery(queue: string, priority: number): string {
     const [separator, ...others] = this.#learned.get(queue) ?? [];
@@ -108,7 +108,7 @@ export class QueueLists {
     return queues.flatMap((queue) => this.listsOf(queue, separators));
   }
 
-  /** The separators that may stand between the names of these queues and their priority steps. */
+  /** The separators that may occur between the names of these queues and their priority steps. */
   separators(queues: readonly string[]): ReadonlySet<string> {
     const learned = queues.flatMap((queue) => [...(this.#learned.get(queue) ?? [])]);
     const { separator } = this.#told ?? usualPriorityLists;

@@ -1,16 +1,21 @@
+// Reads the messages of one Redis list, the newest first, up to a limit in number and bytes. The broker uses it to find
+// or withdraw messages by id, and needs to know whether it has seen the complete list.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { answered } from './answered.ts';
 
-/** How many messages of each priority list are searched at most. */
+/** Maximum number of messages that are searched in each priority list. */
 const MOST_MESSAGES = 10_000;
-/** The most bytes of these messages. The operator accepts no answer longer than `limits.replyBytes`. */
+/** Maximum size of these messages. The operator accepts no reply larger than `limits.replyBytes`. */
 const MOST_BYTES = limits.replyBytes / 2;
 /** How many bytes the script reads at a time, if messages are of similar length. */
 const BYTES_A_LOOK = 1024 * 1024;
 
-/** Returns 1 if these are all elements, and the texts. KEYS: a list. ARGV: the most messages, the most bytes. */
+/**
+ * Returns 1 if it has read all elements and otherwise 0, and the texts. KEYS: a list. ARGV: the maximum number of
+ * messages, and of bytes.
+ */
 const readFirst = redisScript(`
 local most, mostBytes, look = tonumber(ARGV[1]), tonumber(ARGV[2]), 1
 local texts, bytes = {}, 0

@@ -1,3 +1,5 @@
+// Peeks at the oldest messages of a Redis list, which are the next to be claimed. A script limits the size of each
+// reply.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
@@ -7,7 +9,7 @@ const TEXTS_AN_ANSWER = 500;
 
 /**
  * Returns the last elements of a list, the last one first, as many as fit but at least one. KEYS: a list. ARGV: how
- * many of the last elements to skip, the most texts, the most bytes.
+ * many of the last elements to skip, the maximum number of elements, and of bytes.
  */
 const readLast = redisScript(`
 local texts, bytes = {}, 0
@@ -22,8 +24,9 @@ return texts
 `);
 
 /**
- * Reads the oldest elements of a list, the oldest first, after skipping `passed` of them. Returns `most` at most, and as
- * many as fit into one answer, so call it again for the rest. Empty when nothing is left. Throws `BrokerUnavailable`.
+ * Reads the oldest elements of a list, the oldest first, after skipping `passed` of them. Returns up to `most`, and
+ * only as many as fit into one reply, so call it again for the rest. Empty when none remain. Throws
+ * `BrokerUnavailable`.
  */
 export async function readOldest(
   client: Redis,

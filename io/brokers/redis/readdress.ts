@@ -1,3 +1,5 @@
+// Rescues messages from Redis priority lists that the queue's Celery workers never read, because their app names those
+// lists differently (`priority_steps`, `sep`). The operator moves the messages to the lists that the workers do read.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import { messagePriority } from '../message-text.ts';
@@ -5,7 +7,7 @@ import { answered } from './answered.ts';
 import type { QueueLists } from './queue-lists.ts';
 import { readOldest } from './read-oldest.ts';
 
-/** How many messages of one list are moved at a time. The rest follows when the queue is next checked. */
+/** How many messages of one list are moved at a time. The rest follow when the queue is next checked. */
 const MOST_AT_ONCE = 500;
 
 /**
@@ -25,8 +27,8 @@ return moved
 `);
 
 /**
- * Moves messages from lists that no Celery worker of this queue reads to lists that they do read, the oldest first.
- * Resolves to the number of messages. Only for queues that Arpeggio's workers do not serve. Throws `BrokerUnavailable`.
+ * Moves the oldest messages first, and resolves to their number. Only for queues that Arpeggio's workers do not serve.
+ * Throws `BrokerUnavailable`.
  */
 export async function readdress(client: Redis, lists: QueueLists, queue: string): Promise<number> {
   let moved = 0;

@@ -1,3 +1,5 @@
+// The `Broker` for Redis, compatible with kombu's Redis transport. It publishes, finds, withdraws and revokes messages,
+// cordons pods, and requeues the messages of dead workers.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
@@ -28,7 +30,7 @@ import { writeRules } from './write-rules.ts';
 import { markScript, raiseScript, publishScript, waitingScript } from './scripts.ts';
 
 const MESSAGES_A_CALL = 500;
-/** Each removal searches a whole list. More at once would block other clients for too long. */
+/** Each removal searches a whole list, so larger batches would block other clients for too long. */
 const REMOVALS_A_CALL = 50;
 /**
  * How many ids one request contains. A Celery worker looks up each of them in its result store before it does anything
@@ -46,21 +48,24 @@ export interface RedisBrokerOptions {
   readonly client: Redis;
   /** The connection's `keyPrefix`, `''` for none. */
   readonly prefix: string;
-  /** Given if others share the knowledge about the queues' lists. Otherwise the broker makes its own, from `told`. */
+  /**
+   * Set to share the learned list names with other code. Otherwise the broker creates its own from `told`, the
+   * configured names.
+   */
   readonly lists?: QueueLists;
   readonly told?: PriorityLists | undefined;
   /** See `RedisInquiryOptions`. */
   readonly settleMs?: number;
 }
 
-/** A message with the list that workers take it from, and the list that wakes them. */
+/** A message with the list from which workers claim it, and the wake-up list of its queue. */
 export interface PushedMessage {
   readonly list: string;
   readonly bell: string;
   readonly message: string;
 }
 
-/** kombu's Redis transport as publishers and the operator use it. */
+/** The Redis broker as publishers and the operator use it. */
 export class RedisBroker implements Broker {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
@@ -114,7 +119,7 @@ export class RedisBroker implements Broker {
     await this.#findOutsideLists(queue, ids, found);
     for (const list of await this.#lists.filledListsOf(queue)) {
       const { texts, isWhole } = await readList(this.#client, list);
-      // Older messages were not read, so no id can be called missing.
+      // Older messages were not read, so no id can be reported as missing.
       if (!isWhole) return ids;
       for (const text of texts) keepId(text, ids, found);
     }
@@ -142,10 +147,10 @@ export class RedisBroker implements Broker {
       for (const { text } of messages) found?.(text);
       for (const id of await this.#remove(list, messages)) withdrawn.add(id);
     }
-    // Messages may have left the lists meanwhile for the lines.
+    // Messages may have moved from the lists to the per-key queues meanwhile.
     await unpark();
     if (areWhole) return withdrawn;
-    // A worker of a pool may end a task that is marked, so those that have begun get no mark.
+    // A worker of a pool may terminate a task that is marked, so those that have started get no mark.
     const begun = new Set<string>();
     await this.#findInBooks(ids, begun);
     const left = [...ids].filter((id) => !withdrawn.has(id) && !begun.has(id));
@@ -157,7 +162,7 @@ export class RedisBroker implements Broker {
   }
 
   async revoke(ids: ReadonlySet<string>, terminate = true): Promise<void> {
-    // A full server takes no marks, but it still passes on requests. So these go first.
+    // Broadcast first: a full server refuses to store marks, but still delivers requests.
     for (const part of requestsOf(ids)) await this.#broadcast(revokeRequest(part, terminate));
     for (const part of requestsOf(ids)) await this.#mark(part);
     await this.#schedule.revoke([...ids]);
@@ -214,8 +219,8 @@ export class RedisBroker implements Broker {
   }
 
   /**
-   * Marks messages that lie too deep in a list, or that a worker holds and may return when it stops. A worker that takes
-   * one later does not run it.
+   * Marks ids as withdrawn, for messages that are too deep in a list, or that a worker holds and may requeue when it
+   * stops. A worker that claims one later does not run it.
    */
   async #mark(ids: readonly string[]): Promise<void> {
     await answered(markAll.run(this.#client, [this.#keys.marked], [MARKED_SECONDS, ...ids]));
@@ -245,7 +250,7 @@ export class RedisBroker implements Broker {
   }
 }
 
-/** Splits ids into parts that fit into one request. */
+/** Splits ids into batches that fit into one request. */
 function requestsOf(ids: Iterable<string>): readonly (readonly string[])[] {
   return chunksOf([...ids], IDS_A_REQUEST);
 }
@@ -262,7 +267,7 @@ function messagesOf(texts: readonly string[], ids: ReadonlySet<string>): readonl
   });
 }
 
-/** A withdrawal names a step by both of its ids. */
+/** A withdrawal names a step by both its client id and its encoded id. */
 function keepBothIds(text: string, ids: ReadonlySet<string>, found: Set<string>): void {
   for (const id of [messageId(text), messageStepId(text)]) if (id !== undefined && ids.has(id)) found.add(id);
 }

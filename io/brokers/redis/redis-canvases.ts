@@ -1,3 +1,5 @@
+// The `CanvasBroker` for Redis, through which the operator reads the canvases that Celery clients send. A message stays
+// in its list until the operator removes it, so a crash loses nothing.
 import type { Redis } from 'ioredis';
 import { revokedIds, terminates } from '#core/celery/control-message.ts';
 import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
@@ -41,7 +43,7 @@ export interface RedisCanvasesOptions {
 /** KEYS: a list. ARGV: messages near its end. */
 const removeAll = redisScript(`for _, text in ipairs(ARGV) do redis.call('LREM', KEYS[1], -1, text) end`);
 
-/** The place of a message: its list, and its text as it stands there. */
+/** Where a message is: its list, and its exact text there. */
 interface Place {
   readonly list: string;
   readonly text: string;
@@ -49,7 +51,6 @@ interface Place {
   readonly mark?: string;
 }
 
-/** The messages of queues for canvases. */
 export class RedisCanvases implements CanvasBroker {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
@@ -59,7 +60,7 @@ export class RedisCanvases implements CanvasBroker {
   readonly #questions: WorkerQuestions;
   readonly #declared: DeclaredTasks;
   readonly #alarms: ListAlarms;
-  /** By queue, and then by list. */
+  /** The cursors of the searches, by queue and then by list. */
   readonly #searches = new Map<string, Map<string, ListSearch>>();
   readonly #closed = new AbortController();
 
@@ -93,7 +94,7 @@ export class RedisCanvases implements CanvasBroker {
     for (const list of await this.#lists.filledListsOf(queue))
       if (!searches.has(list)) searches.set(list, new ListSearch(this.#client, list));
     const isAnew = searches !== this.#searches.get(queue);
-    // After a failure the search begins again, because a page may be lost.
+    // After a failure the search restarts, because a page may be lost.
     this.letGo(queue);
     const pages = await Promise.all(
       [...searches].map(async ([list, search]) => (await search.next(readsOn))?.map((found) => ({ list, ...found }))),
@@ -123,7 +124,7 @@ export class RedisCanvases implements CanvasBroker {
     };
   }
 
-  /** Only messages without a priority are heard. */
+  /** Only the list for messages without a priority is watched. */
   onMessage(queue: string, ring: () => void): void {
     this.#alarms.set(this.#keys.list(queue), ring);
   }
@@ -145,7 +146,7 @@ export class RedisCanvases implements CanvasBroker {
     await this.#removeBytes({ list, text });
   }
 
-  /** Bytes that are no UTF-8 read as U+FFFD, so such a message can only be removed by its bytes. */
+  /** Bytes that are not valid UTF-8 read as U+FFFD, so such a message can only be removed by its bytes. */
   async #removeBytes({ list, text }: Place): Promise<void> {
     if (!text.includes('\uFFFD')) return;
     const oldest = await answered(this.#client.lrangeBuffer(list, -MOST_CANVASES, -1));

@@ -1,3 +1,6 @@
+// The `Consumer` of a TypeScript worker on Redis: it claims, settles and requeues messages, and waits for new ones.
+// With RabbitMQ it serves the requeued and parked messages. After a lost reply or a reconnect, it requeues any message
+// that Redis records for this worker but the worker does not have.
 import type { Redis } from 'ioredis';
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
@@ -32,29 +35,32 @@ export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSub
   readonly openBlocking: () => Redis;
   /** The list names of Celery applications, if the connection defines them. */
   readonly told?: PriorityLists | undefined;
-  /** Wire names. */
+  /** The wire names of the queues. */
   readonly queues: readonly string[];
   readonly podUid: string;
   readonly results: ResultsPlace;
-  /** Set if another broker carries the messages. Redis then has only those that were returned. */
+  /** The publisher for RabbitMQ, if that is the broker. Redis then has only requeued and parked messages. */
   readonly courier?: Courier;
 }
 
 export interface RedisConsumer extends Consumer {
   readonly schedule: WorkerSchedule;
-  /** Whether the worker must take nothing until it has room for a suspect. */
+  /** Whether the worker must claim nothing until it has freed enough slots for a suspect. */
   readonly isMakingRoom: boolean;
-  /** What may still be taken after the latest claim, from the queues that have rules. */
+  /** How many tasks may still be claimed from each queue that has limits, as of the latest claim. */
   readonly left: ReadonlyMap<string, Left>;
-  /** Set if a queue has `perKey` or `unique`: after this time a claim may find a message although no list has got one. */
+  /**
+   * Set if a queue has `perKey` or `unique`: after this time a claim may find a message although no list has received
+   * one.
+   */
   readonly againMs: number | undefined;
-  /** With a courier: the queues that had `perKey` or `unique` at the latest claim. */
+  /** With RabbitMQ: the queues that had `perKey` or `unique` at the latest claim. */
   readonly parking: readonly Parking[];
   /** The weights of queues that have one. */
   readonly weights: ReadonlyMap<string, number>;
 }
 
-/** Starts a new worker process of this pod. From then on all earlier ones count as gone. */
+/** Registers a new worker process of this pod. From then on all earlier ones count as dead. */
 export async function openRedisConsumer(options: RedisConsumerOptions): Promise<RedisConsumer> {
   const counter = new BrokerKeys(options.prefix).counter(options.podUid);
   const [n] = await answered(writeBounded(options.client, [['INCR', counter]]));
@@ -77,14 +83,17 @@ class ConsumerOnRedis implements RedisConsumer {
   readonly #settlements: RedisSettlements;
   readonly #claims: RedisClaims;
   readonly #lines: RedisLines;
-  /** The tags of claimed messages that are neither finished nor handed back. For suspects with their death. */
+  /**
+   * The tags of claimed messages that are neither settled nor requeued. The tag of a suspect maps to the worker death
+   * in question.
+   */
   readonly #held = new ChurnMap<string, string | undefined>();
   #claimed = 0;
-  /** Whether the latest claim got no answer. It may have claimed messages, or may still do so. */
+  /** Whether the latest claim got no reply. It may have claimed messages, or may still do so. */
   #isUnanswered = false;
-  /** Whether `unacked` may name this worker for messages that it does not have: see `#handBackUnknown`. */
+  /** Whether `unacked` may list messages for this worker that it does not have: see `#requeueOrphans`. */
   #isUnsure = false;
-  /** Whether the latest claim found only messages that this worker may not take now. */
+  /** Whether the latest claim found only messages that this worker may not run now. */
   #isPassedOver = false;
   left: ReadonlyMap<string, Left> = new Map();
   parking: readonly Parking[] = [];
@@ -117,7 +126,7 @@ class ConsumerOnRedis implements RedisConsumer {
 
   takeFrom(queues: readonly string[]): void {
     this.#claims.queues = queues;
-    // Whoever waits on the old watch claims once more, and then waits on the new one.
+    // A caller that waits on the old watcher claims once more, and then waits on the new one.
     this.#wake.close();
     this.#wake = this.#watch(queues);
   }
@@ -125,7 +134,7 @@ class ConsumerOnRedis implements RedisConsumer {
   async claim(most: number, atWork = 0): Promise<readonly Delivery[]> {
     await this.#handBackUnknown();
     const first = this.#claimed;
-    // The numbers count as used before the answer comes: a call whose answer is lost may have used them.
+    // The tag numbers count as used before the reply arrives, because a call whose reply is lost may have used them.
     this.#claimed += most;
     this.#isUnanswered = true;
     const claimed = await this.#claims.claimMessages({ most, first, atWork });
@@ -171,7 +180,7 @@ class ConsumerOnRedis implements RedisConsumer {
 
   async handBack(deliveries: readonly Delivery[]): Promise<void> {
     if (deliveries.length === 0) return;
-    // Forgotten even if the server does not get the request, since this worker will not run them.
+    // The tags are dropped even if the server does not get the request, since this worker will not run these messages.
     for (const { tag } of deliveries) this.#held.delete(tag);
     const args = deliveries.toReversed().flatMap(({ tag, queue, text }) => {
       return [tag, this.#lists.listFor(queue, messagePriority(text)), this.#keys.bell(queue), text];
@@ -180,7 +189,10 @@ class ConsumerOnRedis implements RedisConsumer {
     await answered(handBackAll.run(this.#options.client, books, args)).catch(this.#doubt);
   }
 
-  /** If a server refuses writes but keeps the connection, no reconnect repairs this. The next claim does. */
+  /**
+   * If a server refuses writes but keeps the connection, no reconnect triggers the repair. This makes the next claim do
+   * it.
+   */
   readonly #doubt = (error: unknown): never => {
     this.#isUnsure = true;
     throw error;
@@ -202,9 +214,9 @@ class ConsumerOnRedis implements RedisConsumer {
   }
 
   /**
-   * Hands back messages that Redis records for this worker although it does not have them. A claim whose answer was
-   * lost may have claimed some. A server may also have lost its last second before a reconnect, and so forgotten that a
-   * message was finished, or that this pod's earlier process handed it back. Or an earlier attempt to hand back failed.
+   * Requeues messages that Redis records for this worker although it does not have them. A claim whose reply was lost
+   * may have claimed some. A server may also have lost its last second before a reconnect, and so forgotten that a
+   * message was acknowledged, or that this pod's earlier process requeued it. Or an earlier requeue failed.
    */
   async #handBackUnknown(): Promise<void> {
     if (!this.#isUnsure && !this.#isUnanswered) return;

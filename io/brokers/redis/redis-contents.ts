@@ -1,3 +1,5 @@
+// Implements `QueueContents` for Redis: counts, searches and purges a queue's waiting, parked and scheduled messages,
+// and manages its dead letters. The data API uses it to show users what a queue contains.
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../broker-keys.ts';
 import { ParkedContents } from '../key-lines/parked-contents.ts';
@@ -10,17 +12,17 @@ import { RedisSchedule } from './redis-schedule.ts';
 import { withScheduled } from './scheduled-entries.ts';
 import { RedisSearch } from './waiting/redis-search.ts';
 
-/** What lies in the Redis lists of a queue, and in its lines by key. */
+/** The messages in a queue's Redis lists, per-key queues and schedule, and its dead letters. */
 export function contentsOnRedis(options: QueueListsOptions, queue: string): QueueContents {
   const { client, prefix } = options;
   const keys = new BrokerKeys(prefix);
-  // The broker's own QueueLists may be a second behind. A purge would then miss the lists of a new application.
+  // The broker's shared QueueLists may be a second out of date. A purge would then miss the lists of a new application.
   const lists = new QueueLists(options);
   const filled = (): Promise<readonly string[]> => lists.filledListsOf(queue);
   const parked = new ParkedContents(options, queue);
   const hasParked = async (): Promise<boolean> => (await parked.size()) > 0;
   const count = async (): Promise<number> => {
-    // Sent together, so that few messages are sorted between the two.
+    // Sent together, so that few messages are parked between the two counts.
     const [inLists, inLines] = await Promise.all([countMessages(client, await filled()), parked.size()]);
     return inLists + inLines;
   };

@@ -1,3 +1,5 @@
+// Subscribes to Celery's remote control (pidbox) over Redis pub/sub, and pushes the replies. Workers use it to serve
+// `celery inspect` and `celery control`, and the operator to receive revokes.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import {
@@ -24,11 +26,11 @@ export interface RedisControlOptions {
   /** The broker's database. */
   readonly db: number;
   readonly prefix: string;
-  /** The clock of the worker's replies. Default: a new one. */
+  /** The logical clock for the worker's replies. Default: a new one. */
   readonly logicalClock?: LogicalClock;
 }
 
-/** Celery's remote control as a worker uses it. */
+/** The receiving side of Celery's remote control. */
 export class RedisControl {
   readonly #options: RedisControlOptions;
   readonly #keys: BrokerKeys;
@@ -41,7 +43,7 @@ export class RedisControl {
     this.#clock = options.logicalClock ?? new LogicalClock();
   }
 
-  /** Resolves when the worker first listens. Rejects if the account may not listen. */
+  /** Resolves once the subscription is first active. Rejects if the account may not subscribe. */
   async listen(nodename: string, answer: ControlAnswer): Promise<void> {
     const subscriber = this.#options.openSubscriber();
     this.#subscribers.push(subscriber);
@@ -81,11 +83,11 @@ export class RedisControl {
         const [routingKey, , queue] = binding.split(BINDING_SEPARATOR);
         return routingKey === reply.routingKey && queue !== undefined ? [queue] : [];
       });
-      // Without a binding nobody waits for the answer any more, and a pushed one would stay for ever.
+      // Without a binding nobody waits for the reply any more, and a pushed one would stay forever.
       const pushes = queues.map((queue) => ['LPUSH', this.#keys.list(queue), text] as const);
       if (pushes.length > 0) await writeBounded(this.#options.client, pushes, this.#keys.declared);
     } catch {
-      // The client that asked gets no answer, as if this worker were away.
+      // The client gets no reply, as if this worker were offline.
     }
   }
 }

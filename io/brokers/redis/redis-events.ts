@@ -1,3 +1,4 @@
+// Publishes Celery's monitoring events, which tools such as Flower read, over Redis pub/sub.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { encodeEvent, encodeTaskEvents, eventExchange, type CeleryEvent } from '#core/celery/event.ts';
@@ -13,8 +14,8 @@ export interface RedisEventsOptions {
 }
 
 /**
- * Publishes Celery's events. While there is no connection they are lost, as kombu's are when nobody listens. All
- * methods throw `BrokerUnavailable`.
+ * Events are lost while there is no connection, as kombu's are when nobody subscribes. All methods throw
+ * `BrokerUnavailable`.
  */
 export class RedisEvents {
   readonly #options: RedisEventsOptions;
@@ -27,14 +28,14 @@ export class RedisEvents {
     await this.#publish(encodeEvent(event, randomUUID()));
   }
 
-  /** Publishes events of tasks in one message. Resolves to the number of listeners. */
+  /** Publishes task events in one message. Resolves to the number of subscribers. */
   publishAll(events: readonly CeleryEvent[]): Promise<number> {
     return this.#publish(encodeTaskEvents(events, randomUUID()));
   }
 
   async #publish({ routingKey, text }: ReturnType<typeof encodeEvent>): Promise<number> {
     const { client, db, prefix } = this.#options;
-    // Without a connection the client would keep the command, and the events would come late and all at once.
+    // Without a connection the client would queue the command, and the events would arrive late and all at once.
     if (client.status !== 'ready') throw new BrokerUnavailable('there is no connection');
     return answered(client.publish(new BrokerKeys(prefix).channel(db, `${eventExchange}/${routingKey}`), text));
   }

@@ -1,3 +1,5 @@
+// Queries the workers on a Redis broker for the tasks that they hold, through Celery's remote control. The operator
+// uses it before it treats a task's message as lost.
 import type { Redis } from 'ioredis';
 import { isNotPermitted } from '../../redis/not-permitted.ts';
 import type { Census } from '../census.ts';
@@ -12,10 +14,7 @@ export interface RedisInquiryOptions {
   readonly settleMs?: number | undefined;
 }
 
-/**
- * Asks the workers of a broker through Celery's remote control. Redis reports how many workers received a question,
- * which is the number of answers to expect.
- */
+/** Redis reports how many workers received a command, which is the number of replies to expect. */
 export class RedisInquiry {
   readonly #inquiry: Inquiry;
 

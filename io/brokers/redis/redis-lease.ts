@@ -1,3 +1,5 @@
+// The heartbeat of a TypeScript worker in Redis. Its lease proves that it is alive and reports its slots to the
+// operator. Each renewal also refreshes its in-flight messages, and finds those that it has lost.
 import type { Redis } from 'ioredis';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { redisScript } from '../../redis/redis-script.ts';
@@ -37,7 +39,7 @@ export class RedisLease {
     this.#incarnation = incarnation;
   }
 
-  /** Renews the lease. Returns those of the tags that no longer belong to this worker. Throws `BrokerUnavailable`. */
+  /** Renews the lease. Returns the tags that no longer belong to this worker. Throws `BrokerUnavailable`. */
   async renew(text: LeaseText, tags: readonly string[]): Promise<readonly string[]> {
     const [podUid, number] = partsOf(this.#incarnation);
     const { unacked, unackedIndex } = this.#keys;
@@ -61,13 +63,13 @@ export class RedisLease {
     return gone;
   }
 
-  /** Deletes the lease of a worker that ends in an orderly way, so that nobody has to wait until it expires. */
+  /** Deletes the lease at a graceful shutdown, so that nobody has to wait until it expires. */
   async end(): Promise<void> {
     await answered(this.#client.del(this.#keys.lease(this.#incarnation)));
   }
 }
 
-/** `<podUID>.<n>`. */
+/** Splits `<podUID>.<n>`. */
 function partsOf(incarnation: string): readonly [podUid: string, number: number] {
   const dot = incarnation.lastIndexOf('.');
   return [incarnation.slice(0, dot), Number(incarnation.slice(dot + 1))];

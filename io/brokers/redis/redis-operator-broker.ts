@@ -1,3 +1,5 @@
+// Assembles the `OperatorBroker` for Redis from the parts in this folder. With RabbitMQ as broker the operator also
+// uses it, for the in-flight records and the schedule.
 import type { Redis } from 'ioredis';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { SOON_MS } from '#core/scaling/starting-soon.ts';
@@ -41,7 +43,7 @@ export interface RedisOperatorBrokerOptions {
   readonly openSubscriber: () => Redis;
   /** See `RedisInquiryOptions`. */
   readonly settleMs?: number;
-  /** The UID of the connection's namespace: messages of live Celery workers in other clusters are left alone. */
+  /** The UID of the connection's namespace. Messages of live Celery workers in other clusters are left alone. */
   readonly cluster?: string | undefined;
 }
 
@@ -165,7 +167,7 @@ function scheduleOnRedis(
     turn: (queue, isOn) => schedule.turn(queue, isOn),
     hearRevokes: (heard) => {
       const control = new RedisControl(options);
-      // If the account may not listen, only workers record revocations.
+      // If the account may not subscribe, only workers record revokes.
       hearRevokesBy(control, heard).catch(() => undefined);
       return () => control.close();
     },

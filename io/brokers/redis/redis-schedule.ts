@@ -1,3 +1,6 @@
+// The client of the schedule in Redis, where messages wait for their countdown or eta without occupying a worker
+// (`schedule-script.ts`). Workers store messages in it, and both they and the operator release those that are due to
+// their queues.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { markRequeued } from '#core/celery/redelivery.ts';
@@ -10,25 +13,25 @@ import { answered } from './answered.ts';
 import type { QueueLists } from './queue-lists.ts';
 import { scheduleScript } from './schedule-script.ts';
 
-/** How many ids or queues one call has, so that it does not block the server for long. */
+/** Maximum number of ids or queues in one call, so that it does not block the server for long. */
 const NAMES_A_CALL = 500;
 
 const MOST_UPCOMING = 1_000;
 
 const script = redisScript(scheduleScript);
 
-/** Sends messages to RabbitMQ. Says of each whether it arrived, or undefined if that is unknown. Never rejects. */
+/** Publishes messages to RabbitMQ. Says for each whether it arrived, or undefined if that is unknown. Never rejects. */
 export type SendDue = (messages: readonly Publication[]) => Promise<readonly (boolean | undefined)[]>;
 
 export interface RedisScheduleOptions {
   readonly client: Redis;
   readonly prefix: string;
   readonly lists: Pick<QueueLists, 'listFor'>;
-  /** Set if a RabbitMQ has the queues. */
+  /** Set if RabbitMQ is the broker. */
   readonly sendDue?: SendDue | undefined;
 }
 
-/** A message in the schedule of a queue. */
+/** A message in the schedule of a queue, with its entry id (`mark`). */
 export interface ScheduledText {
   readonly mark: string;
   readonly text: string;
@@ -36,7 +39,7 @@ export interface ScheduledText {
 
 type Loan = readonly [queue: string, mark: string, text: string, wasLent: number];
 
-/** The messages that wait for their eta (`schedule-script.ts`). Methods throw `BrokerUnavailable` and nothing else. */
+/** Methods throw `BrokerUnavailable` and nothing else. */
 export class RedisSchedule implements WorkerSchedule {
   readonly #options: RedisScheduleOptions;
 
@@ -48,7 +51,8 @@ export class RedisSchedule implements WorkerSchedule {
     const { prefix, lists, sendDue } = this.#options;
     const { unacked, unackedIndex } = new BrokerKeys(prefix);
     const args = messages.flatMap(({ delivery: { queue, tag, text }, id, retries, eta, delayMs }) => {
-      // Only RabbitMQ delivers copies. Two messages with one id and different etas are none: Celery runs both.
+      // Only RabbitMQ delivers copies. Two messages with one id and different etas are not copies, since Celery runs
+      // both.
       const [list, copy] =
         sendDue === undefined ? [lists.listFor(queue, messagePriority(text)), tag] : ['', `${retries} ${eta}`];
       return [queue, list, id, copy, tag, delayMs, text];
@@ -77,7 +81,7 @@ export class RedisSchedule implements WorkerSchedule {
     return this.#run('inspect', [nodename, ...queues]);
   }
 
-  /** Those of the ids that have a message here. */
+  /** Returns the ids that have a scheduled message. */
   async find(ids: Iterable<string>): Promise<readonly string[]> {
     return (await this.#runInParts<readonly string[]>('find', [...ids])).flat();
   }
@@ -114,7 +118,7 @@ export class RedisSchedule implements WorkerSchedule {
     return { nowMs, dueAtMs: found.filter((_each, at) => at % 2 === 1).map(Number) };
   }
 
-  /** Some of the next messages after the first `passed`, in the order in which they are due. Empty if none is left. */
+  /** Returns one page of messages from `offset` on, in the order in which they are due. Empty if none remain. */
   async read(queue: string, passed: number, most: number): Promise<readonly ScheduledText[]> {
     const found = await this.#run<readonly (readonly [string, string])[]>('read', [queue, passed, most]);
     return found.map(([mark, text]) => ({ mark, text }));
@@ -128,7 +132,7 @@ export class RedisSchedule implements WorkerSchedule {
     const [nextInMs, receipt, loans] = await this.#run<readonly [number, string, readonly Loan[]]>('release', queues);
     if (loans.length === 0) return waitOf(nextInMs);
     const fates = (await this.#options.sendDue?.(loans.map(publicationOf))) ?? [];
-    // A message with an unknown fate stays lent, and is sent again when that is over.
+    // A message with an unknown outcome stays leased, and is sent again when the lease expires.
     const known = loans.flatMap(([queue, mark], at) => (fates[at] === undefined ? [] : [queue, mark, +fates[at]]));
     await this.#run('confirm', [receipt, ...known]);
     if (loans.some((_loan, at) => fates[at] !== true))
@@ -151,7 +155,7 @@ function waitOf(nextInMs: number): number {
   return nextInMs < 0 ? Infinity : nextInMs;
 }
 
-/** A message that was lent before may have arrived. It says so, and workers look for a copy. */
+/** A message that was leased before may have arrived. It is marked as redelivered, so that workers check for a copy. */
 function publicationOf([queue, , text, wasLent]: Loan): Publication {
   return { queue, priority: messagePriority(text), text: (wasLent === 1 ? markRequeued(text) : undefined) ?? text };
 }

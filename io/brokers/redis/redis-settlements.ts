@@ -1,3 +1,6 @@
+// Performs a worker's settlements on Redis: after a task it publishes follow-up messages, stores results and dead
+// letters, and acknowledges the message. If one server has both messages and results, that is a single atomic script
+// call.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { ResultStore, ResultWrite } from '../../results/result-store.ts';
@@ -22,12 +25,15 @@ export type ResultsPlace =
   | { readonly db: number; readonly prefix: string; readonly expiresSeconds: number }
   | { readonly store: ResultStore };
 
-/** A RabbitMQ as the consumer uses it. */
+/** Publishes a worker's messages when RabbitMQ is the broker. */
 export interface Courier {
-  /** Returns the messages that go to Redis instead. If it throws `BrokerUnavailable`, it gets the same again. */
+  /**
+   * Returns the messages that must go to Redis instead. If it throws `BrokerUnavailable`, it is called again with the
+   * same messages.
+   */
   readonly send: (publications: readonly Publication[]) => Promise<ReadonlySet<object>>;
   readonly sendDue: SendDue;
-  /** Whether this worker has the courier's message with this tag. */
+  /** Whether this worker holds a RabbitMQ message with this tag. */
   readonly hasTag: (tag: string) => boolean;
 }
 
@@ -38,13 +44,12 @@ export interface RedisSettlementsOptions extends SettlementPorts {
 }
 
 /**
- * Sends and stores what tasks leave behind. If one server has messages and results, that is one call. Otherwise
- * publications come first and the release last, in Celery's order; only `RETRY` comes before them. After a crash in
- * between, the task runs again.
+ * With separate servers, publications come first and the acknowledgement last, in Celery's order. Only a `RETRY` state
+ * is stored before them. After a crash in between, the task runs again.
  */
 export class RedisSettlements {
   readonly #options: RedisSettlementsOptions;
-  /** What was sent or stored before an error. That is not done again when its settlement is repeated. */
+  /** What was sent or stored before an error, so that it is skipped when its settlement is repeated. */
   readonly #done = new WeakSet<Publication | ResultWrite>();
 
   constructor(options: RedisSettlementsOptions) {
@@ -72,8 +77,8 @@ export class RedisSettlements {
   }
 
   /**
-   * Celery stores `RETRY` after it has sent the task again. If the next run ends in between, its result is replaced and
-   * nobody ever gets it. Returns what remains to be done.
+   * Stores `RETRY` states first. Celery stores them after it has sent the task again, so if the retry ends in between,
+   * its result is overwritten and lost. Returns what remains to be done.
    */
   async #storeRetries(batch: readonly Settlement[]): Promise<readonly Settlement[]> {
     const writes = this.#undone(batch.flatMap(({ isRetry, results }) => (isRetry === true ? results : [])));

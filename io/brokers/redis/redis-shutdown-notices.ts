@@ -1,3 +1,5 @@
+// Subscribes the operator to Celery's event `worker-offline` on Redis. A worker sends it when it starts to shut down.
+// It still finishes its running tasks, but replies to no more requests. A worker that is killed sends nothing.
 import type { Redis } from 'ioredis';
 import { leavingNodename } from '#core/celery/control-message.ts';
 import { BrokerKeys } from '../broker-keys.ts';
@@ -10,17 +12,16 @@ export interface RedisShutdownNoticesOptions {
   readonly prefix: string;
   /** Called with the nodename of a worker that shuts down. */
   readonly left: (nodename: string) => void;
-  /** Called when listening begins, and again after each interruption: earlier notices may have been missed. */
+  /**
+   * Called when the subscription starts, and again after each interruption, because earlier notices may have been
+   * missed.
+   */
   readonly missed: () => void;
-  /** Called once if the account may not listen. */
+  /** Called once if the account may not subscribe. */
   readonly refused: (message: string) => void;
 }
 
-/**
- * Listens for Celery's shutdown notice, the event `worker-offline`. A worker sends it when it begins to shut down. It
- * still finishes its running tasks, but answers no more requests. A worker that is killed sends nothing. The returned
- * function ends the listening.
- */
+/** Subscribes to the shutdown notices, and returns a function that unsubscribes. */
 export function hearShutdownNotices({
   openSubscriber,
   db,

@@ -1,17 +1,20 @@
+// Wakes an idle worker when its Redis queues may have messages. It watches in three ways: the wake-up list to which
+// Arpeggio's publishers push; `BLMOVE list list RIGHT RIGHT`, which waits for a first element and leaves the list
+// unchanged; and a poll every second. None of them is repeated while the worker is busy.
 import type { Redis } from 'ioredis';
 import { processTimers, rest } from '../../process-timers.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import type { QueueLists } from './queue-lists.ts';
 
-/** Blocking calls end after this time. It is shorter than the silence after which a server counts as gone. */
+/** The timeout of blocking calls. It is shorter than the time after which an unresponsive server counts as dead. */
 const BLOCK_SECONDS = 5;
-/** How often to check the lists that no blocking call watches: those of other priorities, which Celery fills. */
+/** How often to poll the lists that no blocking call watches: those of other priorities, which Celery fills. */
 const LOOK_EVERY_MS = 1_000;
 const AFTER_A_BREAK_MS = 500;
-/** How soon a resting worker tries again, in case it may take messages after all. */
+/** How soon a cordoned worker tries again, in case it may claim messages after all. */
 const REST_MS = 250;
 
-/** Queues that this worker may not take from now, each with the milliseconds after which to look again. */
+/** Queues from which this worker may not claim now, each with the milliseconds until the next poll. */
 export type ShutQueues = ReadonlyMap<string, number>;
 
 export interface RedisWakeOptions {
@@ -20,9 +23,9 @@ export interface RedisWakeOptions {
   readonly client: Redis;
   readonly keys: BrokerKeys;
   readonly lists: QueueLists;
-  /** Wire names. */
+  /** The wire names of the queues. */
   readonly queues: readonly string[];
-  /** The worker is also woken when this pod is made to rest, because it may have messages to hand back. */
+  /** The worker is also woken when this pod is cordoned, because it may have messages to requeue. */
   readonly podUid: string;
 }
 
@@ -34,11 +37,7 @@ interface Watch {
   isStanding: boolean;
 }
 
-/**
- * Notices when there may be messages to claim, in three ways: the bell that Arpeggio's publishers ring; `BLMOVE list
- * list RIGHT RIGHT`, which waits for a first element and leaves the list unchanged; and a check every second. While the
- * worker is busy, none of them is repeated.
- */
+/** Watches the queues of one worker. */
 export class RedisWake {
   readonly #options: RedisWakeOptions;
   readonly #watches: readonly Watch[];
@@ -65,8 +64,8 @@ export class RedisWake {
   }
 
   /**
-   * Resolves when there may be work or the signal aborts. One caller at a time. Shut queues wake nobody. `parkedMs` is when
-   * to look at parked messages again, which are in no list.
+   * Resolves when there may be work or the signal aborts. One caller at a time. Throttled queues wake nobody.
+   * `parkedMs` is the time until the next poll for parked messages, which are in no list.
    */
   async wait(signal: AbortSignal, shut: ShutQueues = new Map(), parkedMs = Infinity): Promise<void> {
     const againMs = Math.min(parkedMs, ...shut.values());
@@ -80,7 +79,7 @@ export class RedisWake {
     signal.addEventListener('abort', this.#wake, { once: true });
     const look = setInterval(() => void this.#look(), LOOK_EVERY_MS);
     const again = this.#waitsForPlace ? setTimeout(this.#wake, againMs) : undefined;
-    // The result of a quick task goes first, because somebody may wait for it.
+    // Deferred, so that the result of a quick task is sent first. Somebody may be waiting for it.
     const standing = setImmediate(() => this.#watches.forEach((watch) => void this.#stand(watch)));
     await promise;
     clearImmediate(standing);
@@ -90,13 +89,13 @@ export class RedisWake {
     this.#wake = undefined;
   }
 
-  /** Notes that a task of this worker has ended. A queue or a key that was shut by `maxInFlight` may have a place now. */
+  /** Call it when a task of this worker has ended. A queue or key at its `maxInFlight` may now have a free permit. */
   noteEnded(): void {
     if (this.#wake !== undefined && this.#waitsForPlace) this.#wake();
     else this.#hasFreedPlace = true;
   }
 
-  /** Waits without listening to the bell, which is meant for workers that may take the messages. */
+  /** Waits briefly without watching the wake-up list, which is meant for workers that may claim the messages. */
   async waitAtRest(signal: AbortSignal): Promise<void> {
     await rest(processTimers, REST_MS, signal).catch(() => undefined);
   }
@@ -119,7 +118,7 @@ export class RedisWake {
     try {
       hasFound = (await call) !== null;
     } catch {
-      // The connection broke, or a key has another type. The check every second still finds messages.
+      // The connection broke, or a key has another type. The poll every second still finds messages.
       await new Promise((resolve) => setTimeout(resolve, AFTER_A_BREAK_MS).unref());
     }
     watch.isStanding = false;

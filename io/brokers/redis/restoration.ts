@@ -1,3 +1,4 @@
+// Decides where a dead worker's in-flight message goes, and how it is marked. `hand-back-held.ts` then moves it.
 import { elements } from '#core/base/json-span.ts';
 import { markLost, type Loss } from '#core/celery/redelivery.ts';
 import { decodeString } from '#core/celery/signature.ts';
@@ -5,21 +6,21 @@ import type { BrokerKeys } from '../broker-keys.ts';
 import { messagePriority } from '../message-text.ts';
 import type { QueueLists } from './queue-lists.ts';
 
-/** The list that a message goes to, the bell that is rung for it, and its text. */
+/** The list that a message goes to, the wake-up list to push to, and the message's text. */
 export type Move = readonly [list: string, bell: string, text: string];
 
-/** A message that a gone worker had claimed. */
+/** A message that a dead worker had claimed. */
 export interface LostMessage {
   /** Its entry in kombu's key `unacked`. */
   readonly entry: string;
   readonly queue: string;
-  /** Undefined if the task had not begun: then the message goes back unchanged. */
+  /** Undefined if the task had not started. The message is then requeued unchanged. */
   readonly loss: Loss | undefined;
 }
 
 /**
- * Where a gone worker's message goes: back to the list of its priority, with the loss recorded. A text that is not a
- * message goes to the dead letters, since it would fail again and again.
+ * A message goes back to the list of its priority, with the loss recorded. A text that is not a message goes to the
+ * dead letters, since it would fail forever.
  */
 export function restoration(
   { entry, queue, loss }: LostMessage,

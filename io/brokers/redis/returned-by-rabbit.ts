@@ -1,16 +1,18 @@
+// Decides where the entries of a dead Celery worker's unacked set go when RabbitMQ is the broker. RabbitMQ requeues
+// unacknowledged messages itself, so for those Redis stores only what happened to the task, for the worker that gets it
+// next.
 import { entries, objectOf } from '#core/base/json-span.ts';
 import { markLost } from '#core/celery/redelivery.ts';
 import { parseTag } from '../delivery-tag.ts';
 import type { HandBackPorts } from './hand-back-held.ts';
 import { heldText, restoration, type LostMessage, type Move } from './restoration.ts';
 
-/** At the end of a tag: the worker has acknowledged the message, so RabbitMQ no longer has it. */
+/** The suffix of a tag whose message the worker has acknowledged, so that RabbitMQ no longer has it. */
 const RELEASED = '!';
 
 /**
- * Where a Celery worker's entry goes when the worker is gone and RabbitMQ is the broker. RabbitMQ has returned the message
- * itself, so only what happened to its task is kept, for the worker that gets it next. A message that RabbitMQ no longer
- * has is to be sent again. One from the lines of its queue has a tag as on Redis, and returns as it would there.
+ * A message that RabbitMQ no longer has must be republished. One from a per-key queue has a tag as on Redis, and is
+ * requeued as it would be there.
  */
 export function returnedByRabbit({ keys, lists }: HandBackPorts): (lost: LostMessage, tag: string) => Move {
   return (lost, tag) => {

@@ -1,11 +1,13 @@
+// Samples the etas of the messages in a queue's Redis lists, so that the operator can tell whether its backlog is not
+// due yet.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import { sampleLimits } from '../schedule.ts';
 import { answered } from './answered.ts';
 
 /**
- * Takes messages at even distances, so each list counts by its length. The body cannot match, since base64 contains no
- * quotes. KEYS: the lists of a queue.
+ * Reads messages at even intervals, so that each list counts by its length. The body cannot match the pattern, since
+ * base64 contains no quotes. KEYS: the lists of a queue.
  */
 const sample = redisScript(`
 local lengths, total, etas, bytes = {}, 0, {}, 0
@@ -26,7 +28,7 @@ end
 return etas
 `);
 
-/** `OperatorSchedule.sampleEtas` for these lists. Changes nothing. */
+/** Implements `OperatorSchedule.sampleEtas` for these lists. Changes nothing. */
 export async function sampleEtasIn(client: Redis, lists: readonly string[]): Promise<readonly string[]> {
   return lists.length === 0 ? [] : ((await answered(sample.run(client, lists, []))) as readonly string[]);
 }

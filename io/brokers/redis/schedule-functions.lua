@@ -1,14 +1,17 @@
--- The data of the schedule, and the functions with which scripts change it. They define `prefix` first.
+-- The Redis data of the schedule, where messages wait for their countdown or eta, and the functions that change it. A
+-- script must define `prefix` before it includes this file.
 --
--- The keys, after `BrokerKeys.schedule`:
--- - `entries:<queue>`, a hash: a message's mark → the JSON `[name, list, cutoff]`, a line break, and its text. The optional
---   cutoff is the millisecond up to which revokes of headers had ended when the message came here (`revokes/discards.lua`)
--- - `due:<queue>`, a sorted set: the marks, by the millisecond at which each is due
--- - `lent:<queue>`, a sorted set: the marks of messages on their way to RabbitMQ, by the time at which they are due again
--- - `names`, a sorted set in the order of text: `<id>\n<copy>\n<mark>\n<queue>`, where the first two are JSON
--- - `queues`, a sorted set: the queues that have messages, by the time of their first
--- - `off`, a set: the queues without a schedule
--- - `revoked`, a sorted set: see `revokes/discards.lua`
+-- The keys, after the prefix `BrokerKeys.schedule`:
+-- - `entries:<queue>`: a hash, entry id (`mark`) → the JSON `[name, list, cutoff]`, a newline, and the message. The
+--   optional cutoff is the millisecond up to which revokes of headers had expired when the message was stored
+--   (`revokes/discards.lua`).
+-- - `due:<queue>`: a sorted set of entry ids, scored by the millisecond at which each is due.
+-- - `lent:<queue>`: a sorted set of the entry ids that are leased for publishing to RabbitMQ, scored by the time at
+--   which they are due again.
+-- - `names`: a lexically sorted index of id, copy, entry id and queue, separated by newlines. The first two are JSON.
+-- - `queues`: a sorted set of the queues that have messages, scored by the time of their first.
+-- - `off`: the set of queues whose schedule is disabled.
+-- - `revoked`: a sorted set, see `revokes/discards.lua`.
 
 local base, marked, rules = prefix .. 'SCHEDULE_KEY', prefix .. 'MARKED_KEY', prefix .. 'RULES_KEY'
 local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
@@ -62,11 +65,11 @@ local function put(queue, list, start, delayMs, text)
   redis.call('HSET', entries, mark, cjson.encode({name, list, cutoffMs}) .. '\n' .. text)
   redis.call('ZADD', names, 0, name)
   redis.call('ZADD', due, whole(now + delayMs), mark)
-  -- The message may come back before its sender has confirmed it. The confirmation must not remove it then.
+  -- The message may be stored again before its publisher has confirmed it. The confirmation must not remove it then.
   redis.call('ZREM', lent, mark)
   noteFirst(queue)
 end
--- Taking the message counted as a start for the rate limit, but its task has not begun.
+-- Refunds the rate limit: claiming the message counted as a start, but its task has not started.
 local function giveStartBack(queue)
   local every = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
   local key = rules .. ':next:' .. queue

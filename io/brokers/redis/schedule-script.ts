@@ -1,3 +1,5 @@
+// The Lua script of the schedule, where messages wait in Redis for their countdown or eta. Its operations store,
+// release, revoke, find and count them. The operator, the TypeScript worker and the launcher all run it.
 import { BrokerKeys, MAX_REVOKE_AGE_MS, MESSAGES_A_CALL, ORPHANED_SECONDS } from '../broker-keys.ts';
 import {
   boundedWritesLua,
@@ -7,22 +9,27 @@ import {
   scheduleFunctionsLua,
 } from '../lua-scripts.ts';
 
-/** One call stops after about so many bytes. */
+/** One call stops after about this many bytes. */
 const BYTES_A_CALL = 2 * 1024 * 1024;
-/** A message that was lent and not confirmed is due again after this time. RabbitMQ confirms within half of it. */
+/**
+ * A message that was leased for publishing and not confirmed is due again after this time. RabbitMQ confirms within
+ * half of it.
+ */
 const LENT_MS = 30_000;
-/** How soon a message is due again that its queue did not take. */
+/** How soon a message that its queue refused is due again. */
 const REFUSED_MS = 1_000;
-/** Celery's workers remember as many revoked ids. */
+/** Celery's workers remember the same number of revoked ids. */
 const MOST_REVOKED = 50_000;
-/** All workers answer one request of a client within this time. */
+/**
+ * All workers handle one request of a client within this time. A lock of this length lets only one of them do the work.
+ */
 const SPEAKER_MS = 1_000;
-/** What one answer to `celery inspect scheduled` has at most. */
+/** Maximum number of messages in one reply to `celery inspect scheduled`. */
 const MOST_INSPECTED = 1_000;
 
 const keys = new BrokerKeys('');
 
-/** The operator and every worker poll the schedule, and it is usually empty. One command answers them then. */
+/** Fast path: the operator and every worker poll the schedule, and it is usually empty. That takes only one command. */
 const whileEmptyLua = `do
   local queues, off = ARGV[1] .. '${keys.schedule}queues', ARGV[1] .. '${keys.schedule}off'
   if ARGV[2] == 'release' and redis.call('EXISTS', queues) == 0 then return {-1, '', {}} end
@@ -31,11 +38,10 @@ end
 `;
 
 /**
- * The schedule: messages that wait for their eta. The operator, the TypeScript worker and the launcher all run this script.
- * ARGV: the prefix of the keys, the name of an operation, and its arguments. All times are those of the server.
+ * ARGV: the key prefix, the name of an operation, and its arguments. All times are those of the server.
  *
- * Two messages with the same id and the same `copy` are one. A message without a list belongs to RabbitMQ: `release` lends
- * it to the caller, who sends it and then calls `confirm`.
+ * Two messages with the same id and the same `copy` count as one. A message without a list belongs to RabbitMQ:
+ * `release` leases it to the caller, which publishes it and then calls `confirm`.
  */
 export const scheduleScript = `${whileEmptyLua}${boundedWritesLua}${markRevokedLua}${revokeParkedLua}${discardsLua}local prefix = ARGV[1]${scheduleFunctionsLua}
 local operations = {}

@@ -1,14 +1,16 @@
+// The short Lua scripts of the Redis broker: publishing, settling a task, renewing a worker's lease, marking withdrawn
+// ids, counting messages, and broadcasting remote control commands.
 import { withBoundedWrites, withReserve } from '../../redis/full-redis.ts';
 import { storeFunction } from '../../results/redis/store-script.ts';
 import { DEAD_LETTERS } from '../broker-keys.ts';
 import { reserveLua, ringLua } from '../lua-scripts.ts';
 
-/** About what Redis needs for a key with an expiry, besides its name and its value. */
+/** The approximate memory that Redis needs for a key with an expiry, besides its name and its value. */
 export const KEY_OVERHEAD_BYTES = 100;
 
 /**
  * Publishes all messages or none, since a refused caller repeats the whole call. ARGV: for each message its list, its
- * queue's bell and its text.
+ * queue's wake-up list and its text.
  */
 export const publishScript = withReserve(
   `${ringLua}
@@ -32,10 +34,14 @@ return #ARGV / 3
  * again. So every list is checked before the first write. A script can change the database, so results in another
  * database of the same server are stored here as well.
  *
- * KEYS: unacked, unacked_index, the kept failures. ARGV: the broker's database, the results' database (empty: stored
- * elsewhere), seconds to live, then four counts, followed by their lists:
- *   messages (list, bell, text)   results (all keys, then all texts)   dead letters (list, text, queue)   tags to release
- * The queue of a letter follows `?` if only a queue that keeps failures keeps the letter, and otherwise `!`.
+ * KEYS: unacked, unacked_index, and the hash of queues that retain failures. ARGV: the broker's database, the results'
+ * database (empty if they are stored elsewhere), seconds to live, then four counts, followed by their lists:
+ * - messages (list, wake-up list, text)
+ * - results (all keys, then all texts)
+ * - dead letters (list, text, queue)
+ * - tags to acknowledge
+ * The queue of a dead letter has the prefix `?` if it is stored only where the queue retains failures, and otherwise
+ * `!`.
  */
 export const settleScript = `${ringLua}${reserveLua}${storeFunction}
 local publications, results, dead, tags = tonumber(ARGV[4]), tonumber(ARGV[5]), tonumber(ARGV[6]), tonumber(ARGV[7])
@@ -102,9 +108,9 @@ return tags
 
 /**
  * Renews a worker's lease and the scores of its messages. Returns the tags that no longer belong to the worker. Also
- * raises a pod counter that was lost with the server's data, so that the next process does not get this one's number.
- * KEYS: lease, unacked, unacked_index, the pod's counter. ARGV: the lease's text, milliseconds to live, the number of
- * the worker process, then the tags.
+ * restores an incarnation counter that was lost with the server's data, so that the next process does not get this
+ * one's number. KEYS: lease, unacked, unacked_index, the pod's counter. ARGV: the lease's text, milliseconds to live,
+ * the number of the worker process, then the tags.
  */
 export const renewScript = withBoundedWrites(`
 redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
@@ -123,14 +129,16 @@ end
 return gone
 `);
 
-/** Raises a pod's counter to this number, unless it is already higher. KEYS: the counter. ARGV: the number. */
+/**
+ * Raises a pod's incarnation counter to this number, unless it is already higher. KEYS: the counter. ARGV: the number.
+ */
 export const raiseScript = withBoundedWrites(`
 if tonumber(redis.call('GET', KEYS[1]) or '0') < tonumber(ARGV[1]) then redis.call('SET', KEYS[1], ARGV[1]) end
 return 1
 `);
 
 /**
- * Clears suspects whose tasks ended without killing the worker. A death without suspects is forgotten. KEYS: the
+ * Clears suspects whose tasks ended without killing the worker. A death with no suspects left is deleted. KEYS: the
  * deaths. ARGV: for each cleared suspect its death.
  */
 export const clearScript = withBoundedWrites(`
@@ -140,7 +148,9 @@ end
 return #ARGV
 `);
 
-/** Marks ids, and removes marks that have expired. KEYS: the marks. ARGV: seconds to live, then the ids. */
+/**
+ * Marks ids as withdrawn, and removes marks that have expired. KEYS: the marks. ARGV: seconds to live, then the ids.
+ */
 export const markScript = `
 local now = tonumber(redis.call('TIME')[1])
 redis.call('ZREMRANGEBYSCORE', KEYS[1], '-inf', now - tonumber(ARGV[1]))
@@ -165,10 +175,10 @@ return counts
 `;
 
 /**
- * Sends questions to every worker, and prepares a list for the answers that expires by itself. Returns how many workers
- * received each question. KEYS: the binding of the reply exchange, kombu's deadlines of bindings, the list of the
- * answers, any key of ours. ARGV: the binding's member, the exchange, the binding's deadline in ms, seconds that answers are kept, the
- * channel, then the questions.
+ * Broadcasts remote control commands to every worker, and prepares a reply list with a TTL. Returns how many workers
+ * received each command. KEYS: the binding of the reply exchange, kombu's deadlines of bindings, the reply list, any
+ * key of ours. ARGV: the binding's member, the exchange, the binding's deadline in ms, the seconds for which replies
+ * are retained, the channel, then the commands.
  */
 export const askScript = withBoundedWrites(
   `

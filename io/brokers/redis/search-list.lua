@@ -1,6 +1,11 @@
--- Reads on in a list, from its oldest element to its newest. KEYS: the list. ARGV: how many of the oldest were read before,
--- the SHA-1 of the last of those, the most texts, the most bytes, the longest text. Returns false if that element has moved.
--- Otherwise returns text and SHA-1 of each further element, of as many as fit but at least one. A text that is too long is empty.
+-- Reads the next page of a Redis list, from its oldest element toward its newest, for `list-search.ts`. The cursor is
+-- the number of elements read so far and the SHA-1 of the last one, which reveals whether another client has removed
+-- any.
+--
+-- KEYS: the list.
+-- ARGV: those two, the maximum number of elements, the maximum bytes, and the maximum size of one element.
+-- Returns false if the cursor's element has moved. Otherwise returns the text and SHA-1 of each further element, as
+-- many as fit but at least one. The text of an element that is too large is empty.
 local passed = tonumber(ARGV[1])
 local left = redis.call('LLEN', KEYS[1]) - passed
 if left < 0 or (passed > 0 and redis.sha1hex(redis.call('LINDEX', KEYS[1], left)) ~= ARGV[2]) then return false end

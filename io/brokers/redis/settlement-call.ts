@@ -1,3 +1,5 @@
+// Encodes a batch of settlements (the messages, results, dead letters and acknowledgements of finished tasks) as the
+// arguments of `settleScript`, for `redis-settlements.ts`.
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
@@ -47,7 +49,7 @@ export function settlementArguments(
   return args;
 }
 
-/** The same settlement with only those of its publications that `kept` has. */
+/** The same settlement with only the publications that are in `wanted`. */
 export function onlyKept(settlement: Settlement, kept: ReadonlySet<object>): Settlement {
   return { ...settlement, publications: settlement.publications.filter((each) => kept.has(each)) };
 }
@@ -56,7 +58,10 @@ function deadText({ reason, message, text }: DeadLetter): string {
   return JSON.stringify({ reason, message, at: new Date().toISOString(), text });
 }
 
-/** Tells a result that is refused for good from a store that is away: it must not hold up others. */
+/**
+ * Distinguishes a result that is refused permanently from a store that is unreachable. A refused one must not delay
+ * others.
+ */
 export function notStored(error: unknown): never {
   const isRefusal = error instanceof ResultStoreUnavailable && error.isRefusal;
   throw new BrokerUnavailable((error as Error).message, { cause: error, isRefusal });

@@ -1,3 +1,5 @@
+// Lets a worker report in Redis a task that it received but has not registered. The operator, which knows all workers
+// of the queue, replies whether the task is registered elsewhere or nowhere.
 import type { Redis } from 'ioredis';
 import type { TaskPlace } from '#core/routing/where-known.ts';
 import { claimKey } from '../../redis/claim.ts';
@@ -7,15 +9,15 @@ import { BrokerKeys } from '../broker-keys.ts';
 import type { PlaceAnswer, TaskAnswer, UnknownTask } from '../task-places.ts';
 import { answered } from './answered.ts';
 
-/** How long questions are kept, and with them which workers do not know a task. */
+/** How long reports are retained, and with them which workers have not registered a task. */
 const ASKED_MS = 30_000;
 const MOST_ASKED = 1_000;
 const ANSWERED_MS = 60_000;
 
 /**
- * Records a question about an unknown task, and returns the time, whether there is an operator, and the answer if there
- * is one. An operator has claimed the database; without that claim nobody would answer. KEYS: questions, answers, the
- * claim. ARGV: the question, the field of its answer, how long and how many questions are kept.
+ * Records a report of an unknown task. Returns the time, whether there is an operator, and the reply if there is one.
+ * An operator exists if one has claimed the database, and otherwise nobody would reply. KEYS: reports, replies, the
+ * claim. ARGV: the report, the field of its reply, the TTL and the maximum number of reports.
  */
 const askScript = redisScript(`
 local time = redis.call('TIME')
@@ -28,7 +30,10 @@ redis.call('PEXPIRE', KEYS[1], ARGV[3])
 return {now, 1, redis.call('HGET', KEYS[2], ARGV[2])}
 `);
 
-/** Asks, for a worker, where else a task may be known. Throws `BrokerUnavailable`. */
+/**
+ * Reports an unknown task for a worker, and returns what is known about where else it is registered. Throws
+ * `BrokerUnavailable`.
+ */
 export async function askWhereKnown(client: Redis, prefix: string, asked: UnknownTask): Promise<PlaceAnswer> {
   const keys = new BrokerKeys(prefix);
   const { queue, task, podUid } = asked;
@@ -45,7 +50,7 @@ export async function askWhereKnown(client: Redis, prefix: string, asked: Unknow
   return place === undefined ? { askedAtMs } : { askedAtMs, known: { place: place as TaskPlace, atMs: Number(atMs) } };
 }
 
-/** Stores the operator's answers to workers' questions. */
+/** Stores the operator's replies to workers' reports. */
 export async function answerWhereKnown(client: Redis, prefix: string, answers: readonly TaskAnswer[]): Promise<void> {
   const key = new BrokerKeys(prefix).taskPlaces;
   const fields = answers.flatMap((each) => [fieldOf(each), `${each.atMs} ${each.place}`]);

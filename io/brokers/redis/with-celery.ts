@@ -1,9 +1,11 @@
+// Merges the in-flight messages of Celery workers into a reading of queue depths, so that the scaler can treat them
+// like Arpeggio's own workers.
 import type { TakenMessages, WorkerLease } from '../broker-depths.ts';
 import type { RedisDepths } from './depths/read-depths.ts';
 
 /**
- * Adds what Celery workers hold to a reading, so that they look like our own workers: their running tasks are the
- * messages that they hold, and they rest once they say so themselves.
+ * A Celery worker's running tasks are the messages that it holds. It counts as cordoned only once it reports that
+ * itself.
  */
 export function withCelery(
   { books, ...depths }: RedisDepths,
@@ -27,7 +29,10 @@ export function withCelery(
   };
 }
 
-/** Tasks without a message in the books. They count as held, so that their pod is not removed while they run. */
+/**
+ * Tasks that were acknowledged early, and so are in no unacked set. They count as in flight, so that their pod is not
+ * removed while they run.
+ */
 function earlyTasks({ podUid, early = [] }: WorkerLease, books: RedisDepths['books']): readonly TakenMessages[] {
   const incarnation = Math.max(...books.flatMap(({ name }) => (podUidOf(name) === podUid ? numberOf(name) : [])));
   return [...Map.groupBy(early, (queue) => queue)].map(([queue, tasks]) => {
@@ -35,7 +40,7 @@ function earlyTasks({ podUid, early = [] }: WorkerLease, books: RedisDepths['boo
   });
 }
 
-/** See `CeleryBook`. */
+/** Parses the name of an unacked set: see `CeleryBook`. */
 function podUidOf(name: string): string {
   return name.slice(name.lastIndexOf(':') + 1, name.lastIndexOf('.'));
 }

@@ -1,3 +1,5 @@
+// Broadcasts Celery's remote control commands over Redis pub/sub and collects the workers' replies, as `celery inspect`
+// does. Redis reports how many workers received a command, so the wait ends as soon as all have replied.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as after } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
@@ -20,14 +22,14 @@ import { askScript } from './scripts.ts';
 const ANSWER_WITHIN_MS = 2_000;
 const FIRST_LOOK_MS = 5;
 const LONGEST_LOOK_MS = 100;
-/** Answers that nobody reads expire after this time. */
+/** Replies that nobody reads expire after this time. */
 const REPLIES_SECONDS = 60;
 /** kombu's own lifetime for bindings that are not permanent. */
 const BINDING_MS = 3_600_000;
 
 const askAll = redisScript(askScript);
 
-/** Asks all workers of a broker through Celery's remote control. */
+/** The sending side of Celery's remote control. */
 export class WorkerQuestions implements AsksWorkers {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
@@ -39,7 +41,7 @@ export class WorkerQuestions implements AsksWorkers {
   }
 
   /**
-   * Sends the questions, and waits until each worker that received them has answered all, or for two seconds. Throws
+   * Sends the commands, and waits until each worker that received them has replied to all, or for two seconds. Throws
    * `BrokerUnavailable`.
    */
   async ask(questions: readonly WorkerQuestion[]): Promise<WorkerReplies> {
@@ -67,7 +69,7 @@ export class WorkerQuestions implements AsksWorkers {
     }
   }
 
-  /** The rights that an account needs to ask, as in `ACL SETUSER`. */
+  /** The permissions that an account needs to query workers, as in `ACL SETUSER`. */
   rightsWanted(): string {
     const channel = this.#keys.channel(this.#client.options.db ?? 0, controlExchange);
     const replies = `${this.#keys.list('arpeggio-*')}.${replyExchange}`;
@@ -76,8 +78,8 @@ export class WorkerQuestions implements AsksWorkers {
   }
 
   /**
-   * The answers in the list, once all workers have answered or the time is up. The last element of the list is a
-   * placeholder of the script.
+   * Returns the replies in the list, once all workers have replied or the time is up. The last element of the list is
+   * the script's placeholder.
    */
   async #awaited(list: string, count: number): Promise<readonly string[]> {
     const untilMs = Date.now() + ANSWER_WITHIN_MS;
@@ -94,7 +96,7 @@ export class WorkerQuestions implements AsksWorkers {
   }
 }
 
-/** Leaves out operators that only listen for revoked canvases. */
+/** Leaves out operators, which subscribe only to receive revokes. */
 function ofWorkers({ heard, replies }: WorkerReplies): WorkerReplies {
   const listeners = (replies[0] ?? []).filter(({ nodename }) => nodename === canvasListener).length;
   const own = replies.map((all) => all.filter(({ nodename }) => nodename !== canvasListener));

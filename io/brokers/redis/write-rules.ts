@@ -1,3 +1,5 @@
+// Stores the traffic rules of queues in Redis, where the workers' claim scripts enforce them. The operator calls it
+// when a TaskQueue changes.
 import type { Redis } from 'ioredis';
 import { storedText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { withBoundedWrites } from '../../redis/full-redis.ts';
@@ -7,8 +9,9 @@ import { answered } from './answered.ts';
 import { ringLua } from '../lua-scripts.ts';
 
 /**
- * Stores rules, and wakes one worker of each queue, which may take messages now. KEYS: the rules, the kept failures.
- * ARGV: for each queue its name, its bell, and its value in each key, or nothing.
+ * Stores rules, and wakes one worker of each queue, since it may be able to claim messages now. KEYS: the rules, and
+ * the hash of queues that retain failures. ARGV: for each queue its name, its wake-up list, and its value for each key
+ * or an empty string.
  */
 const writeAll = redisScript(
   withBoundedWrites(`${ringLua}

@@ -1,22 +1,23 @@
--- Recognises the messages that a worker will discard instead of running them: revoked, cancelled and expired ones. Both
--- `take.lua` scripts and the schedule include this file, so that a revoke outlasts the workers that heard it, and so that
--- such a message counts for no limit.
+-- Recognizes the messages that a worker will discard instead of running them: revoked, cancelled and expired ones. Both
+-- claim scripts and the schedule include this file, so that a revoke outlasts the workers that received it, and so that
+-- such a message counts toward no limit.
 --
 -- The keys (`BrokerKeys`):
---   revoked              a sorted set: what clients have revoked, by the millisecond. A member is an id, or stands for a
---                        header: see `stampMembers` and `replacedCallMember`
---   marked               a sorted set of ids, which workers of every version obey. Celery workers may also terminate a running
---                        task that is marked, so a revoke marks only messages that are known to wait (`mark-revoked.lua`)
---   revokeMarks:<queue>  a sorted set: the ids that a revoke has marked for messages of this queue, by the millisecond
---   discarded:<queue>    a sorted set: the revoked ids whose messages workers have taken, by the millisecond
---   revokeCutoffs        a hash: `<queue>` → a millisecond. No unmarked message of the queue is older than a revoke of its id
---                        before that time. `headers\n<queue>` is the same for revokes of headers
+-- - revoked: a sorted set of what clients have revoked, scored by the millisecond. A member is an id, or represents a
+--   header: see `stampMembers` and `replacedCallMember`.
+-- - marked: a sorted set of withdrawn ids, which workers of every version obey. Celery workers may also terminate a
+--   running task that is marked, so a revoke marks only messages that are known to be waiting (`mark-revoked.lua`).
+-- - revokeMarks:<queue>: a sorted set of the ids that a revoke has marked for messages of this queue, scored by the
+--   millisecond.
+-- - discarded:<queue>: a sorted set of the revoked ids whose messages workers have claimed, scored by the millisecond.
+-- - revokeCutoffs: a hash, `<queue>` → a millisecond. No unmarked message of the queue is older than a revoke of its id
+--   before that time. The field made of `headers`, a newline and the queue is the same for revokes of headers.
 -- The operator maintains the last three (`expire-revokes.lua`).
 
 --include ../iso-time.lua
 
--- The members of the set of revokes that stand for a stamp with one value or a list of values. Numbers that cjson would
--- round get none, or a revoke could hit the tasks of a neighbouring number.
+-- Returns the members of the set of revokes that represent a stamp with one value or a list of values. Numbers that
+-- cjson would round get none, or a revoke could hit the tasks of a neighbouring number.
 local function stampMembers(name, values)
   local members = {}
   for _, value in ipairs(type(values) == 'table' and values or {values}) do
@@ -26,10 +27,11 @@ local function stampMembers(name, values)
   return members
 end
 
--- The member that stands for all tasks in the replacement of a unique call. Only the last of them has the call's id.
+-- Returns the member that represents all tasks in the replacement of a unique call. Only the last of them has the
+-- call's id.
 local function replacedCallMember(id) return '\nreplaced ' .. id end
 
--- The text may also be the entry of a book, which has the message first.
+-- The text may also be an entry of an in-flight record, whose first element is the message.
 local function headersIn(text)
   local isJson, message = pcall(cjson.decode, text)
   message = isJson and type(message) == 'table' and (message[1] or message)
@@ -49,8 +51,9 @@ local function taskIdIn(text)
   return type(id) == 'string' and id
 end
 
--- A revoke holds for as long as in Celery's workers. After that it holds only for messages that may have waited all the
--- time. `cutoffField` is a field of `revokeCutoffs`. A message in the schedule has its own `store.cutoffMs` instead.
+-- A revoke applies for as long as it would in Celery's workers. After that it applies only to messages that may have
+-- been waiting all along. `cutoffField` is a field of `revokeCutoffs`. A scheduled message has its own `store.cutoffMs`
+-- instead.
 local function holdsRevoke(store, member, cutoffField)
   local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'REVOKED_KEY', member))
   if not revokedMs or revokedMs < store.nowMs - MAX_REVOKE_AGE_MS then return false end
@@ -77,14 +80,15 @@ local function hasRevokedHeader(store, text, queue)
   return false
 end
 
--- `store` has the `prefix` of the keys, the server's `nowMs`, and `hasRevokes` and `hasMarks` if those keys may exist.
+-- `store` has the key `prefix`, the server's `nowMs`, and `hasRevokes` and `hasMarks` if those keys may exist.
 local function isRevokedMessage(store, text, queue, id)
   id = id or taskIdIn(text)
   if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'MARKED_KEY', id) then return true end
   return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedHeader(store, text, queue))
 end
 
--- Call it when a worker takes a revoked message, so that its id can be used again. A full server may refuse it.
+-- Call it when a worker claims a revoked message, so that its id can be used again later. A full server may refuse the
+-- write.
 local function recordDiscard(store, text, queue)
   local key, id = store.prefix .. 'DISCARDED_KEY' .. queue, taskIdIn(text)
   local isStored = id and (redis.call('ZSCORE', store.prefix .. 'REVOKED_KEY', id)

@@ -1,16 +1,18 @@
--- Ends the revokes that have done their work, so that their ids and stamps can be used again. `discards.lua` has the keys.
+-- Expires the stored revokes that are no longer needed, so that their ids and stamps can be used again. The operator
+-- runs this script periodically. `discards.lua` describes the keys.
 --
--- A revoke is not removed when its message is taken: the worker may die, and more messages may have the same id. It goes
--- once the queue has been idle after that, or when Celery's workers would have forgotten it. A message does not say when
--- it was sent, so any other revoke ends for a queue only when the messages that may be older than it have left.
+-- A revoke is not removed when its message is claimed, because the worker may die, and more messages may have the same
+-- id. It expires once the queue has been idle after that, or when Celery's workers would have forgotten it. A message
+-- does not say when it was sent, so any other revoke expires for a queue only when the messages that may be older than
+-- it have left.
 --
--- ARGV: the prefix of the keys, then for each queue its name and its `QueueActivity` in the latest reading.
--- Returns -1 if no revoke is stored, 1 if the script should be called again at once, and otherwise 0.
+-- ARGV: the key prefix, then for each queue its name and its `QueueActivity` in the latest reading of the depths.
+-- Returns -1 if no revoke is stored, 1 if the script should be called again immediately, and otherwise 0.
 
 --include discards.lua
 --include mark-revoked.lua
 
--- The reading is taken to be at most this old.
+-- The assumed maximum age of that reading.
 local READING_AGE_MS = 2000
 local BATCH_SIZE = 1000
 
@@ -33,7 +35,7 @@ local function eachBefore(key, beforeMs, visit)
   left = left - #found / 2
 end
 
--- Keeps the mark of a cancel, and that of a later revoke.
+-- Removes the mark of a revoke, but not that of a cancel or of a later revoke.
 local function unmark(queue, id, untilMs)
   local seconds = tonumber(redis.call('ZSCORE', marked, id)) or 0
   if seconds % 1 ~= 0 and math.floor(seconds) * 1000 > untilMs then return end
@@ -44,7 +46,8 @@ end
 local function removeDiscarded(queue, beforeMs)
   local discarded = prefix .. 'DISCARDED_KEY' .. queue
   eachBefore(discarded, beforeMs, function(id, discardedMs)
-    -- The id may have been used and revoked again. But the operator and the workers store one revoke at different moments.
+    -- The id may have been used and revoked again. The margin is needed because the operator and the workers store the
+    -- same revoke at different moments.
     local untilMs = discardedMs + READING_AGE_MS
     redis.call('ZREM', discarded, id)
     unmark(queue, id, untilMs)
@@ -52,7 +55,7 @@ local function removeDiscarded(queue, beforeMs)
   end)
 end
 
--- No discard is recorded for a message that was purged, or that a worker of 0.4.0 has taken.
+-- No discard is recorded for a message that was purged, or that a worker of 0.4.0 has claimed.
 local function removeOldMarks(queue)
   local marks = prefix .. 'REVOKE_MARKS_KEY' .. queue
   eachBefore(marks, math.min(cutoffOf(queue), nowMs - REVOKED_MS), function(id, markedMs)
@@ -62,7 +65,7 @@ local function removeOldMarks(queue)
   end)
 end
 
--- A parked message is found by its id, so it gets a mark instead of holding the cutoff back.
+-- A parked message can be found by its id, so it gets a mark instead of delaying the cutoff.
 local function raiseIdCutoff(queue, toMs)
   if redis.call('EXISTS', linesKey(queue, 'texts')) == 1 then
     local ending = redis.call('ZRANGEBYSCORE', revoked, '(' .. digits(cutoffOf(queue)), digits(toMs))
@@ -74,7 +77,7 @@ local function raiseIdCutoff(queue, toMs)
   raiseCutoff(queue, toMs)
 end
 
--- The lowest number of arrival among the parked messages, of any priority. `open-lines.lua` has the scores.
+-- Returns the lowest arrival number among the parked messages, of any priority. `open-lines.lua` describes the scores.
 local function oldestArrival(queue)
   local RANK, oldest, from = 2 ^ 44, math.huge, 0
   while true do
@@ -84,8 +87,8 @@ local function oldestArrival(queue)
   end
 end
 
--- No index finds parked messages by a header. So a checkpoint keeps the wanted cutoff and the latest number of arrival,
--- and takes effect when all messages up to that number have left. New rules number the messages anew, which voids it.
+-- No index finds parked messages by a header. So a checkpoint stores the pending cutoff and the latest arrival number,
+-- and takes effect when all messages up to that number have left. New rules renumber the messages, which voids it.
 local function raiseHeaderCutoff(queue, toMs)
   local field, checkpointField, oldest = 'headers\n' .. queue, 'checkpoint\n' .. queue, oldestArrival(queue)
   if oldest == math.huge then return raiseCutoff(field, toMs) end
@@ -98,7 +101,7 @@ local function raiseHeaderCutoff(queue, toMs)
   redis.call('HSET', cutoffs, checkpointField, digits(toMs) .. ' ' .. (latest or 0) .. ' ' .. (sorting or ''))
 end
 
--- The removal comes first: a server that is full lets a script go on once it has written.
+-- The removal comes first, because a full Redis lets a script continue once it has written.
 redis.call('ZREMRANGEBYSCORE', revoked, '-inf', digits(nowMs - MAX_REVOKE_AGE_MS))
 
 for at = 2, redis.call('EXISTS', revoked) == 1 and #ARGV or 0, 2 do
@@ -106,7 +109,7 @@ for at = 2, redis.call('EXISTS', revoked) == 1 and #ARGV or 0, 2 do
   local queue, activity = ARGV[at], ARGV[at + 1]
   removeDiscarded(queue, nowMs - (activity == 'Idle' and READING_AGE_MS or REVOKED_MS))
   if activity ~= 'Backlog' then
-    -- A message that is at a worker may come back.
+    -- A message that is in flight may be requeued.
     local toMs = nowMs - (activity == 'Idle' and READING_AGE_MS or REVOKED_MS)
     raiseIdCutoff(queue, toMs)
     raiseHeaderCutoff(queue, toMs)
@@ -119,6 +122,6 @@ if not newestMs then
   redis.call('DEL', cutoffs)
   return -1
 end
--- Workers of 0.4.0 shorten the life of the key to three hours whenever they store a revoke.
+-- Workers of 0.4.0 shorten the key's TTL to three hours whenever they store a revoke.
 for _, key in ipairs({revoked, cutoffs}) do redis.call('PEXPIREAT', key, digits(newestMs + MAX_REVOKE_AGE_MS)) end
 return left <= 0 and 1 or 0

@@ -1,5 +1,6 @@
--- Marks the id of a revoked message that is known to wait in a queue, so that workers of every version discard it.
--- A score ending in .5 marks a revoke; a whole score marks a Workflow's cancel.
+-- Adds the id of a revoked message that is known to wait in a queue to the set of withdrawn ids (`marked`), so that
+-- workers of every version discard it. The scripts that store and expire revokes include this file. A score ending in
+-- .5 means a revoke, and an integer score a Workflow's cancel.
 local function markRevoked(prefix, id, time, queue)
   local marked, ofQueue = prefix .. 'MARKED_KEY', prefix .. 'REVOKE_MARKS_KEY' .. queue
   redis.call('ZREMRANGEBYSCORE', marked, '-inf', time[1] - MARKED_SECONDS)

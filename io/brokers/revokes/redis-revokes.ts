@@ -1,4 +1,6 @@
-/** The operator's side of the stored revokes. `discards.lua` has the keys, and checks them when a message is taken. */
+// The operator's side of stored revokes. It records in Redis each revoke that a client broadcasts, so that it also
+// reaches workers that start later, and expires those that are no longer needed. `discards.lua` describes the keys, and
+// checks them when a message is claimed.
 import type { Redis } from 'ioredis';
 import { revokedIds, revokedStamps, type ControlRequest } from '#core/celery/control-message.ts';
 import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
@@ -22,7 +24,7 @@ export function revokesOnRedis(
       const stamps = revokedStamps(request);
       if (stamps !== undefined) return schedule.revokeStamps(stamps);
       if (request.method !== revokeUniqueCommand) return schedule.revoke(revokedIds(request));
-      // Workers get the same request, and terminate the survivor.
+      // Workers get the same request, and terminate the running primary.
       for (const id of revokedIds(request)) await schedule.revoke(await lines.revokeUnique(id));
     },
     expireRevokes: (activityByQueue) => expireRevokes(client, prefix, activityByQueue),

@@ -1,11 +1,12 @@
--- The part of the schedule's script that revokes parked messages. That script defines `markRevoked` first.
+-- Part of the schedule's script (`redis/schedule-script.ts`): applies a revoke to the messages that are parked in keyed
+-- queues. That script defines `markRevoked` first.
 
 --include ../key-lines/open-lines.lua
 
--- Marks the parked messages with these ids, and lets them pass all limits: only a worker can store their result and tell
--- a chord.
+-- Marks the parked messages with these ids as withdrawn, and dispatches them outside all limits, because only a worker
+-- can store their result and notify a chord.
 local function revokeParked(prefix, ids, time)
-  -- Further messages with the same id are recognised at their turn.
+  -- Further messages with the same id are recognized when they are dispatched.
   local MAX_NAMESAKES = 8
   for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY')) do
     local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)

@@ -1,19 +1,23 @@
+// An in-memory `CacheStore` for local runs and tests. Like the one in Redis, it evicts expired entries first and then
+// the least recently used.
 import { defaultCacheBounds, type CacheBounds, type CacheEntry, type NewEntry } from '#core/cache/cache-entry.ts';
 import { answerBytes, type CacheQuestion, type CacheStore, type Kept, type Peek, type Peeked } from '../cache-store.ts';
 
 export interface MemoryCacheOptions {
   readonly nowMs: () => number;
   readonly bounds?: CacheBounds;
-  /** The entries by key, the one that was used last at the end. For callers that keep them beyond this store. */
+  /**
+   * The entries by key, least recently used first. A caller passes its own map to keep them after this store is gone.
+   */
   readonly entries?: Map<string, CacheEntry>;
 }
 
-/** A cache within one process. */
+/** A task result cache within one process. */
 export class MemoryCacheStore implements CacheStore {
   readonly #nowMs: () => number;
   readonly #bounds: CacheBounds;
   readonly #entries: Map<string, CacheEntry>;
-  /** How many entries have each large value. */
+  /** How many entries refer to each large value. */
   readonly #sharers = new Map<string, number>();
   #bytes = 0;
   #largeBytes = 0;

@@ -1,3 +1,5 @@
+// The Redis keys and Lua scripts of the task result cache: lookup, insertion with LRU eviction, deletion, and tracking
+// which runs use a cached large value. `redis-cache-store.ts` and `cached-values.ts` run them.
 import { reserveLua } from '#io/brokers/lua-scripts.ts';
 import { withReserve } from '#io/redis/full-redis.ts';
 import { redisScript } from '#io/redis/redis-script.ts';
@@ -5,8 +7,8 @@ import { valueRunsKey } from '#io/values/redis/value-books.ts';
 import { answerBytes } from '../cache-store.ts';
 
 /**
- * The keys of a namespace's cache, in the order in which every script gets them. They must never change. `folders` is
- * shared with other namespaces that have the same prefix, as the books of large values are.
+ * The keys of a namespace's cache, in the order in which every script gets them. They must never change. Like the index
+ * of large values, `folders` is shared by all namespaces that have the same prefix.
  */
 export function cacheKeys(prefix: string, namespaceUid: string) {
   const base = `${prefix}arp:cache:${namespaceUid}:`;
@@ -15,29 +17,31 @@ export function cacheKeys(prefix: string, namespaceUid: string) {
     entries: `${base}entries`,
     /** A hash: key → result. */
     results: `${base}results`,
-    /** Sorted sets of keys: by their last use, the same for entries with a large value, and by their expiry. */
+    /** Sorted sets of cache keys: all by last use, those with a large value by last use, and all by expiry. */
     used: `${base}used`,
     usedLarge: `${base}used-large`,
     ends: `${base}ends`,
     /**
-     * A hash: the sums `bytes` and `large`, `uses`, which numbers the uses, and `olderUntil`, the time until which there
-     * may be entries that `newest` does not know.
+     * A hash: the totals `bytes` and `large`, the counter `uses` that orders the LRU sets, and `olderUntil`, the time
+     * until which there may be entries that are missing from `newest`.
      */
     sums: `${base}sums`,
     folders: cachedFoldersKey(prefix),
-    /** A sorted set of `folder largeBytes key` for the entries with a large value, which the items of a batch share. */
+    /**
+     * A sorted set of `folder largeBytes key` for the entries with a large value. The items of a batch share one value.
+     */
     sharers: `${base}sharers`,
-    /** A hash: task and version, as the origin of an entry begins with them → the key of their newest entry. */
+    /** A hash: task and version (the start of an entry's origin JSON) → the key of their newest entry. */
     newest: `${base}newest`,
   } as const;
 }
 
-/** A hash: folder of a large value → `expiresAtMs key` of its entry that expires last. */
+/** A hash: folder of a large value → `expiresAtMs key` of the entry for it that expires last. */
 export function cachedFoldersKey(prefix: string): string {
   return `${prefix}${valueRunsKey}:cached`;
 }
 
-/** With a folder behind it, the set of the runs that took its value from the cache. */
+/** Followed by a folder, this is the key of its users: the set of runs that got its value from the cache. */
 export function folderUsersPrefix(prefix: string): string {
   return `${prefix}${valueRunsKey}:users:`;
 }
@@ -89,7 +93,10 @@ local function drop(key)
 end
 `;
 
-/** ARGV: the run, the prefix of the users of folders, then key and age. Returns facts and result of each, or two ''. */
+/**
+ * Looks up entries. ARGV: the run, `folderUsersPrefix`, then key and maximum age for each query. Returns the metadata
+ * and the result for each, or two '' for a miss.
+ */
 export const findScript = redisScript(
   withReserve(`
 ${entriesLua}
@@ -112,8 +119,9 @@ return found
 );
 
 /**
- * ARGV: the three bounds, then key, ttl, bytes, large bytes, folder, origin and result of each entry. Returns how many
- * were refused and evicted. All keys of the namespace expire with its last entry.
+ * Stores entries and evicts others. ARGV: the three limits, then key, ttl, bytes, large bytes, folder, origin and
+ * result of each entry. Returns how many were refused and evicted. All keys of the namespace expire with its last
+ * entry.
  */
 export const keepScript = redisScript(`${reserveLua}
 ${entriesLua}
@@ -167,7 +175,10 @@ end
 return {refused, evicted}
 `);
 
-/** ARGV: for each question a key or '', and an origin. Returns key and facts of each; the key is '?' where that is unknown. */
+/**
+ * Reads entries without using them. ARGV: a key or '', and an origin, for each query. Returns the key and metadata for
+ * each. The key is '?' if it is unknown whether an entry exists.
+ */
 export const peekScript = redisScript(`
 ${entriesLua}
 local found = {}
@@ -179,7 +190,7 @@ end
 return found
 `);
 
-/** ARGV: keys. Returns how many of them had an entry. */
+/** Deletes entries. ARGV: cache keys. Returns how many of them had an entry. */
 export const dropScript = redisScript(`
 ${entriesLua}
 local dropped = 0
@@ -187,7 +198,10 @@ for _, key in ipairs(ARGV) do dropped = dropped + drop(key) end
 return dropped
 `);
 
-/** ARGV: folders. An entry of 0.3.0 is not among the sharers, and is the only one of its folder. */
+/**
+ * Deletes the entries whose large values are in the folders in ARGV. An entry written by 0.3.0 is not in `sharers`, and
+ * is the only one of its folder.
+ */
 export const dropValuesScript = redisScript(`
 ${entriesLua}
 for _, folder in ipairs(ARGV) do
@@ -202,7 +216,7 @@ end
 return 0
 `);
 
-/** KEYS: the users of some folders. ARGV: runs, which it removes from each. */
+/** Removes the runs in ARGV from the user sets in KEYS. */
 export const dropUsersScript = redisScript(`
 local isStale = {}
 for _, run in ipairs(ARGV) do isStale[run] = true end
@@ -215,8 +229,8 @@ return 0
 `);
 
 /**
- * KEYS: the folders. ARGV: the prefix of their users, then folders. Returns for each its users, or 1 while it has an
- * entry. A folder without an entry gets no further users.
+ * KEYS: the `folders` hash. ARGV: `folderUsersPrefix`, then folders. Returns the users of each folder, or 1 while it
+ * has a cache entry. A folder without an entry gets no further users.
  */
 export const usersScript = redisScript(`
 ${nowLua}

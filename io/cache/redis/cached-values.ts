@@ -1,10 +1,12 @@
+// Tracks which large values of cached task results are still needed, so that the operator's cleanup deletes a value's
+// folder only when neither a cache entry nor a run uses it.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { cachedFoldersKey, dropUsersScript, folderUsersPrefix, usersScript } from './cache-scripts.ts';
 
 const [foldersPerCall, runsPerCall] = [500, 5_000];
 
-/** Says who needs the large values of cached tasks, for all namespaces that share a prefix. */
+/** The references to cached large values, for all namespaces that share a prefix. */
 export class CachedValues {
   readonly #redis: Redis;
   readonly #prefix: string;
@@ -15,7 +17,7 @@ export class CachedValues {
     this.#prefix = prefix;
   }
 
-  /** Those of the folders that have no entry in the cache, each with the runs that took its value from there. */
+  /** Returns those folders that have no cache entry, each with the runs that got its value from the cache. */
   async withoutEntry(folders: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>> {
     const found = new Map<string, readonly string[]>();
     for (const part of chunksOf(folders, foldersPerCall)) {
@@ -29,7 +31,10 @@ export class CachedValues {
     return found;
   }
 
-  /** Each hit adds a user to its folder. This removes the users that `staleAmong` names, so that they do not pile up. */
+  /**
+   * Each cache hit adds its run to the users of a folder. This removes those that `staleAmong` returns, so that they do
+   * not pile up.
+   */
   async dropStaleUsers(
     folders: readonly string[],
     staleAmong: (runs: readonly string[]) => Promise<readonly string[]>,
@@ -47,7 +52,7 @@ export class CachedValues {
     }
   }
 
-  /** Call it before the folder is deleted, since nothing leads here afterwards. */
+  /** Deletes a folder's records. Call it before deleting the folder, because nothing refers to them afterwards. */
   async forget(folder: string): Promise<void> {
     await this.#redis.hdel(cachedFoldersKey(this.#prefix), folder);
     await this.#redis.del(folderUsersPrefix(this.#prefix) + folder);

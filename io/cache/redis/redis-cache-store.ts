@@ -1,3 +1,5 @@
+// The task result cache in Redis. It implements `CacheStore` for the engine with the scripts of `cache-scripts.ts`, and
+// adds reading, paging and deleting entries for the data API.
 import type { Redis } from 'ioredis';
 import { errorText } from '#core/base/error-text.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -26,12 +28,12 @@ export interface RedisCacheOptions {
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`. */
   readonly prefix: string;
-  /** A new namespace of the same name has another UID, and none of the entries of the old one. */
+  /** A new namespace of the same name has another UID, so it gets none of the old one's entries. */
   readonly namespaceUid: string;
   readonly bounds?: CacheBounds | undefined;
 }
 
-/** The cache of one namespace, in the Redis of a connection's results. */
+/** The cache of one namespace, in a connection's results Redis. */
 export class RedisCacheStore implements CacheStore {
   readonly #options: RedisCacheOptions;
   readonly #keys: ReturnType<typeof cacheKeys>;
@@ -76,20 +78,20 @@ export class RedisCacheStore implements CacheStore {
     await this.#run(dropValuesScript, folders);
   }
 
-  /** Drops the entries with these keys. Resolves to how many there were. */
+  /** Deletes the entries with these keys. Resolves to how many existed. */
   async drop(keys: readonly string[]): Promise<number> {
     return (await this.#run(dropScript, keys)) as number;
   }
 
-  /** One entry, unless it has expired by `nowMs`. It does not count as used. */
+  /** Returns an entry's metadata, unless it has expired by `nowMs`. This does not count as a use. */
   async get(key: string, nowMs: number): Promise<EntryFacts | undefined> {
     const facts = factsIn(key, await answered(this.#options.client.hget(this.#keys.entries, key)));
     return facts !== undefined && nowMs < facts.expiresAtMs ? facts : undefined;
   }
 
   /**
-   * Some entries in no order, without those that have expired by `nowMs`. The cursor of the first page is `0`, and so is
-   * `next` of the last one. While entries are added, one may be on two pages.
+   * Returns a page of entries, unordered, without those that have expired by `nowMs`. The first cursor is `0`, and so
+   * is `next` of the last page. While entries are being added, one may appear on two pages.
    */
   async page(cursor: string, nowMs: number): Promise<{ readonly entries: EntryFacts[]; readonly next: string }> {
     const [next, texts] = await answered(this.#options.client.hscan(this.#keys.entries, cursor, 'COUNT', 500));

@@ -1,3 +1,5 @@
+// Builds the PostgreSQL URL of the run history from its mounted Secret. The files are read for each new connection, so
+// a rotated password or CA certificate needs no restart.
 import { existsSync, readFileSync } from 'node:fs';
 
 /** Where the keys `url` and `ca.crt` of the history's Secret are mounted. The files need not exist. */
@@ -6,13 +8,14 @@ export interface SecretFiles {
   readonly historyCaFile?: string | undefined;
 }
 
-/** The URL for a new connection to PostgreSQL. It follows the Secret, so a new password or authority needs no restart. */
+/** Returns the URL for a new connection. Falls back to `first` if the Secret has no valid URL. */
 export function urlNow(first: string, { historyUrlFile, historyCaFile }: SecretFiles): string {
   const url = urlIn(historyUrlFile) ?? first;
   const parsed = URL.parse(url);
   if (parsed === null || historyCaFile === undefined || !existsSync(historyCaFile)) return url;
   parsed.searchParams.set('sslrootcert', historyCaFile);
-  // By itself the client also checks the host name with verify-ca, and the certificates of Cloud SQL do not have it.
+  // By default the client checks the host name even with verify-ca, and the certificates of Cloud SQL do not contain
+  // it.
   if (parsed.searchParams.get('sslmode') === 'verify-ca') parsed.searchParams.set('uselibpqcompat', 'true');
   return parsed.href;
 }

@@ -1,19 +1,18 @@
+// The optional long-term history of ended runs in PostgreSQL. The operator copies runs here from Redis, and the data
+// API reads them. One table holds the runs of all namespaces.
 import { Client, Pool, type ClientConfig, type QueryResultRow } from 'pg';
 import { parseDetails, parseSummary } from '#core/history/past-run.ts';
 import type { HistoryStore, PastRunKey } from '../history-store.ts';
 import { isPostgresUrl, urlNow, type SecretFiles } from './mounted-secret.ts';
 
-/** A run as PostgreSQL keeps it. Summary and details are JSON text. */
+/** A run as it is copied to PostgreSQL. Summary and details are JSON text. */
 export interface CopiedRun extends PastRunKey {
   readonly namespaceUid: string;
   readonly summary: string;
   readonly details: string;
 }
 
-/**
- * Summary and details are text, not `jsonb`: that refuses some characters which tasks may put into the message of an
- * error.
- */
+/** Summary and details are `text`, because `jsonb` rejects some characters that tasks may put into an error message. */
 const createTable = `
 CREATE TABLE IF NOT EXISTS arpeggio_past_runs (
   namespace_uid text COLLATE "C" NOT NULL,
@@ -45,21 +44,22 @@ const deleteOld = `
 DELETE FROM arpeggio_past_runs WHERE ctid = ANY (ARRAY(
   SELECT ctid FROM arpeggio_past_runs WHERE ended_at_ms < $1 ORDER BY ended_at_ms LIMIT $2))`;
 
-/** The code of PostgreSQL for a table that does not exist. */
+/** PostgreSQL's error code for a table that does not exist. */
 const undefinedTable = '42P01';
 
 /** The latest time that the column can hold. */
 const endOfTime = '9223372036854775807';
 
-/** Keeps ended runs in PostgreSQL. Its methods reject with the errors of PostgreSQL. */
+/** Stores ended runs in PostgreSQL. Its methods reject with the errors of the PostgreSQL client. */
 export class PostgresHistory {
   readonly #pool: Pool;
-  /** Why nothing can be kept, if the URL is none. */
+  /** Set if the URL is missing or invalid. */
   readonly #problem: string | undefined;
 
   /**
-   * `url`: `postgres://user:password@host/database?sslmode=verify-full`. Connects when it is first used. With any other
-   * text each method rejects, because a password that was changed must not keep Workflows from running.
+   * `url`: `postgres://user:password@host/database?sslmode=verify-full`. Connects on first use. An invalid URL makes
+   * each method reject rather than the constructor throw, because a changed password must not keep Workflows from
+   * running.
    */
   constructor(url: string, files: SecretFiles = {}) {
     this.#problem = problemOf(url);
@@ -70,17 +70,17 @@ export class PostgresHistory {
       }
     }
     this.#pool = new Pool({ Client: ClientOfSecret, application_name: 'arpeggio', ...limits });
-    // A connection that breaks while nobody uses it is opened anew. Without a listener the process would end.
+    // The pool replaces an idle connection that breaks. Without a listener, the error would crash the process.
     this.#pool.on('error', () => undefined);
   }
 
-  /** Creates the table unless it is there. An account without the right to create tables can use an existing one. */
+  /** Creates the table unless it exists. An account without the right to create tables can use an existing one. */
   async prepare(): Promise<void> {
     const [found] = await this.#rows<{ name: string | null }>(`SELECT to_regclass('arpeggio_past_runs')::text AS name`);
     if (found?.name == null) await this.#openPool.query(createTable);
   }
 
-  /** Adds runs, or replaces them. No run may be there twice. */
+  /** Inserts or replaces runs. No run may occur twice in one call. */
   async add(runs: readonly CopiedRun[]): Promise<void> {
     if (runs.length === 0) return;
     const named = runs.map(({ summary }) => parseSummary(summary));
@@ -141,7 +141,7 @@ export class PostgresHistory {
   }
 }
 
-/** The URL is never part of the sentence, because it contains a password. */
+/** The message never includes the URL, because that contains a password. */
 function problemOf(url: string): string | undefined {
   if (url === '')
     return 'the Secret that history.postgresSecret of the chart names is missing or has no key url; create it, and restart the pods of Arpeggio';
@@ -149,7 +149,7 @@ function problemOf(url: string): string | undefined {
   return 'ARPEGGIO_HISTORY_POSTGRES is no URL such as postgres://user:password@host/database?sslmode=verify-full; in the password, write %23 for # and %2F for /';
 }
 
-/** PostgreSQL refuses the character 0. */
+/** PostgreSQL rejects the NUL character. */
 function plainText(text: unknown): string {
   return typeof text === 'string' ? text.replaceAll('\0', '') : '';
 }

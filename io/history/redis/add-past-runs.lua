@@ -1,10 +1,12 @@
--- Adds runs to the history of their namespace, or replaces them, and drops the oldest runs beyond the bounds. So many at
--- most are dropped in one call that Redis is not held up. What is dropped or replaced is no longer to be copied: the script
--- spells its name as `uncopiedName` does.
+-- Adds or replaces ended runs in the history of their namespace, and deletes the oldest runs beyond the limits of count
+-- and age. One call deletes only a limited number, so that Redis is not blocked. A deleted or replaced run is also
+-- removed from the set of runs to copy to PostgreSQL, whose members must be spelled as in `uncopiedName`.
 --
--- KEYS: the order of the runs, their summaries, their details, times by shape, the order of the shapes, the runs that are
--- to be copied. ARGV: the most runs, the oldest end that is kept (ms), seconds that the keys stay, the most shapes; then for
--- each run its uid, when it ended (ms), summary, details, the shape or '', its times, its name among those to be copied or ''.
+-- KEYS: the runs by end time, their summaries, their details, step times by shape (the structure of a run), the shapes
+-- by last use, the runs to copy.
+-- ARGV: maximum number of runs, the oldest end time to keep (ms), TTL of the keys (s), maximum number of shapes; then
+-- for each run its uid, end time (ms), summary, details, shape or '', step times, and its member in the set to copy or
+-- ''.
 local runs, summaries, details, times, shapes, uncopied = unpack(KEYS)
 local mostDropped = 99 + (#ARGV - 4) / 7
 local function forgetUncopied(run)

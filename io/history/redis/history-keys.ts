@@ -1,6 +1,8 @@
 import type { PastRunKey } from '../history-store.ts';
 
-/** The names of the keys of a namespace's history. They must never change, because runs of years are there. */
+/**
+ * The Redis keys of a namespace's history of ended runs. They must never change, because they may hold years of runs.
+ */
 export function historyKeys(prefix: string, namespaceUid: string) {
   const base = `${prefix}arp:past:${namespaceUid}:`;
   return {
@@ -14,7 +16,10 @@ export function historyKeys(prefix: string, namespaceUid: string) {
   } as const;
 }
 
-/** A run that ends again after `retryFailed` has another name in the set, so that it is copied again. */
+/**
+ * A run's member in the set `uncopied`. It includes the end time, so that a run that ends again after `retryFailed` is
+ * copied again.
+ */
 export function uncopiedName({ uid, endedAtMs }: PastRunKey): string {
   return `${uid} ${endedAtMs}`;
 }

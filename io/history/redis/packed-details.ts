@@ -1,11 +1,18 @@
+// Compresses the details of an ended run for the history in Redis, and decompresses them with a size limit.
 import { inflateRawSync } from 'node:zlib';
 import { encodePast, parseDetails, type PastDetails } from '#core/history/past-run.ts';
 import { deflate, storedBlock } from '../../compression/deflate.ts';
 
-/** Ours have a fifth of it at most. Whoever owns the Redis may have written something that unpacks to gigabytes. */
+/**
+ * Real details reach a fifth of this at most. The limit stops a decompression bomb, which the owner of the Redis could
+ * write.
+ */
 const MOST_BYTES = 1024 ** 2;
 
-/** Compressing the details of a small run would save half a kilobyte, and cost a tenth of the run. */
+/**
+ * Shorter details are stored uncompressed: compression would save half a kilobyte, and cost a tenth as much as the run
+ * itself.
+ */
 const shortText = 1_500;
 
 export function packDetails(details: PastDetails): Buffer {
@@ -13,7 +20,7 @@ export function packDetails(details: PastDetails): Buffer {
   return text.length < shortText ? storedBlock(text) : deflate(text);
 }
 
-/** Details without content for anything that `packDetails` has not made. */
+/** Returns empty details for anything that `packDetails` did not produce. */
 export function unpackDetails(packed: Buffer): PastDetails {
   try {
     return parseDetails(inflateRawSync(packed, { maxOutputLength: MOST_BYTES }).toString());

@@ -1,3 +1,5 @@
+// The history of ended runs in Redis, per namespace. The operator adds each run when it ends, and the data API pages
+// through them. Step times are also stored by shape (the structure of a run), to estimate when similar runs will end.
 import type { Redis } from 'ioredis';
 import { parsePastTimes, type PastTimes } from '#core/history/expected-end.ts';
 import { encodePast, parseSummary, type PastDetails, type PastSummary } from '#core/history/past-run.ts';
@@ -10,17 +12,17 @@ import { latestFirst, type HistoryStore, type PastRunKey } from '../history-stor
 import { historyKeys, uncopiedName } from './history-keys.ts';
 import { packDetails, unpackDetails } from './packed-details.ts';
 
-/** Where the ended runs of a namespace are kept. */
+/** Where the ended runs of a namespace are stored. */
 export interface HistoryPlace {
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`, `''` for none. */
   readonly prefix: string;
-  /** A new namespace of the same name has another UID, and none of the runs of the old one. */
+  /** A new namespace of the same name has another UID, so it gets none of the old one's runs. */
   readonly namespaceUid: string;
 }
 
 export interface HistoryBounds {
-  /** How many runs of a namespace are kept. */
+  /** Maximum number of runs per namespace. */
   readonly maxRuns: number;
   readonly maxAgeMs: number;
 }
@@ -29,18 +31,18 @@ export interface NewPastRun {
   readonly summary: PastSummary;
   readonly details: PastDetails;
   readonly endedAtMs: number;
-  /** For estimates of later runs. Undefined if the run did not succeed. */
+  /** Step times, for estimating later runs. Undefined if the run did not succeed. */
   readonly timed: { readonly shape: string; readonly times: PastTimes } | undefined;
   /** Whether the run is to be copied to PostgreSQL (`uncopied-runs.ts`). Default false. */
   readonly isCopied?: boolean;
 }
 
-/** How many different shapes of runs are remembered in each namespace. */
+/** Maximum number of run shapes whose times are stored in each namespace. */
 const mostShapes = 1_000;
 
 const script = redisScript(addPastRunsLua);
 
-/** Adds runs, or replaces them. At most 500. Throws `BrokerUnavailable`. */
+/** Adds or replaces up to 500 runs. Throws `BrokerUnavailable`. */
 export async function addPastRuns(
   { client, prefix, namespaceUid }: HistoryPlace,
   runs: readonly NewPastRun[],
@@ -70,7 +72,10 @@ export async function readPastTimes(place: HistoryPlace, shape: string): Promise
   return times.filter((each) => each !== undefined);
 }
 
-/** Reads the history of a namespace, for one request. Its methods throw `BrokerUnavailable`. */
+/**
+ * Returns a reader of a namespace's history. Use it for one request only: it caches the order of the runs. Its methods
+ * throw `BrokerUnavailable`.
+ */
 export function redisHistoryStore({ client, prefix, namespaceUid }: HistoryPlace): HistoryStore {
   const keys = historyKeys(prefix, namespaceUid);
   let order: Promise<readonly PastRunKey[]> | undefined;

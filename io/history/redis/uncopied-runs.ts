@@ -1,3 +1,4 @@
+// The backlog of ended runs that the operator still has to copy from the history in Redis to PostgreSQL.
 import { encodePast, parseSummary } from '#core/history/past-run.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import { KeptCosts } from '../../cost/kept-costs.ts';
@@ -7,25 +8,25 @@ import { historyKeys } from './history-keys.ts';
 import { unpackDetails } from './packed-details.ts';
 import type { HistoryPlace } from './redis-history.ts';
 
-/** Runs to be copied, and the names to remove from the set once that is done. */
+/** Runs to copy, and the members to remove from the backlog once they are copied. */
 export interface UncopiedRuns {
   readonly names: readonly string[];
-  /** Without those that the bounds of the history have dropped, and without what is no run. */
+  /** Omits runs that the history has already trimmed, and invalid entries. */
   readonly runs: readonly CopiedRun[];
 }
 
 /**
- * Reads some of the runs of a namespace that PostgreSQL does not have yet. Whoever owns this Redis can write any run here,
- * and PostgreSQL has those of all namespaces. So nothing in Redis says to which one a run belongs, and PostgreSQL gets no
- * text that it would refuse: it would refuse the runs of others as well. Throws `BrokerUnavailable`.
+ * Reads some of a namespace's runs that PostgreSQL does not have yet. The owner of this Redis can write anything here,
+ * while PostgreSQL holds the runs of all namespaces. So the namespace is never taken from Redis, and all text is
+ * validated: a value that PostgreSQL rejects would fail the runs of other namespaces too. Throws `BrokerUnavailable`.
  */
 export async function readUncopied(place: HistoryPlace, most: number): Promise<UncopiedRuns> {
   const { client, prefix, namespaceUid } = place;
   const keys = historyKeys(prefix, namespaceUid);
-  // A run that has just ended waits for its cost.
+  // A run that has just ended is left until its cost is final.
   const isFresh = (name: string): boolean => Math.abs(Date.now() - Number(name.split(' ')[1])) < bookedWithinMs;
   const names = (await answered(client.srandmember(keys.uncopied, most))).filter((name) => !isFresh(name));
-  // The later end comes last and wins.
+  // If a run has ended twice, the later end is sorted last and wins.
   const ends = names
     .map((name) => name.split(' '))
     .map(([uid = '', ended]) => [uid, Number(ended)] as const)
@@ -45,7 +46,7 @@ export async function readUncopied(place: HistoryPlace, most: number): Promise<U
   return { names, runs: costed.map((run) => ({ ...run, summary: encodePast(run.summary) })) };
 }
 
-/** Throws `BrokerUnavailable`. */
+/** Removes copied runs from the backlog. Throws `BrokerUnavailable`. */
 export async function forgetUncopied(place: HistoryPlace, names: readonly string[]): Promise<void> {
   const { client, prefix, namespaceUid } = place;
   if (names.length > 0) await answered(client.srem(historyKeys(prefix, namespaceUid).uncopied, ...names));

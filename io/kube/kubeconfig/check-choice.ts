@@ -1,3 +1,5 @@
+// Validates the cluster and user of the selected kubeconfig context by kubectl's rules, and throws `KubeconfigError`
+// for the first violation.
 import type { Choice } from './choose-context.ts';
 import { KubeconfigError } from './kubeconfig-error.ts';
 import type { ClusterEntry, ExecEntry, UserEntry } from './kubeconfig-file.ts';
@@ -6,10 +8,10 @@ const v1 = 'client.authentication.k8s.io/v1';
 const v1beta1 = 'client.authentication.k8s.io/v1beta1';
 const modes = ['Never', 'IfAvailable', 'Always'];
 
-/** Whether something is wrong, and the words for it. */
+/** Whether a rule is violated, and the message if it is. */
 type Fault = readonly [boolean, string];
 
-/** Refuses what kubectl refuses. Only the chosen cluster and user count: other entries may be broken. */
+/** Only the selected cluster and user are validated: other entries may be broken. */
 export function checkChoice({ cluster, clusterName, user, userName }: Choice, isTls: boolean): void {
   refuse(`cluster "${clusterName}"`, clusterFaults(cluster, isTls));
   refuse(`user "${userName}"`, [...userFaults(user), ...execFaults(user.exec), ...(isTls ? loginFaults(user) : [])]);
@@ -35,7 +37,7 @@ function clusterFaults(cluster: ClusterEntry, isTls: boolean): Fault[] {
   return [
     both(cluster, ...authorities),
     ...(isTls ? authorities.map((field) => both(cluster, field, 'insecure-skip-tls-verify')) : []),
-    // The value may hold a password.
+    // The message omits the value, which may contain a password.
     [!isProxy, 'has a proxy-url that is not a URL with http://, https:// or socks5://'],
   ];
 }
@@ -78,7 +80,7 @@ function loginFaults(user: UserEntry): Fault[] {
   return [
     both(user, 'tokenFile', 'username'),
     [provider !== 'oidc', `has the auth-provider ${provider}, which kubectl no longer has; use a login helper (exec)`],
-    // kubectl asks for a name and a password here, which no API server accepts any more.
+    // kubectl prompts for a user name and password here, which no API server accepts any more.
     [
       !has(user, ...ways, 'exec', 'auth-provider'),
       'is missing or has no credentials; log in, or give --user or --token',

@@ -1,7 +1,9 @@
+// Selects the context, cluster and user from a kubeconfig, and applies kubectl's command-line overrides such as
+// `--context` and `--server`.
 import { KubeconfigError } from './kubeconfig-error.ts';
 import { withoutEmpty, type ClusterEntry, type KubeconfigEntries, type UserEntry } from './kubeconfig-file.ts';
 
-/** kubectl's options that say where it goes and as whom, by their names. An empty value counts as none. */
+/** kubectl's connection and identity flags, by name. An empty value counts as unset. */
 export interface KubectlFlags {
   readonly kubeconfig?: string;
   readonly context?: string;
@@ -22,7 +24,7 @@ export interface KubectlFlags {
   readonly 'as-user-extra'?: readonly string[];
 }
 
-/** One context with its cluster and user, after the options have overridden them. Names are empty if there is none. */
+/** One context with its cluster and user, after the flags have overridden them. A name is empty if there is none. */
 export interface Choice {
   readonly contextName: string;
   readonly clusterName: string;
@@ -32,7 +34,7 @@ export interface Choice {
   readonly namespace: string | undefined;
 }
 
-/** `flags` has no empty values. A name in an option must exist; one in a context need not. */
+/** `flags` has no empty values. An entry that a flag names must exist; one that a context names need not. */
 export function chooseContext(entries: KubeconfigEntries, flags: KubectlFlags): Choice {
   const contextName = flags.context ?? entries.currentContext;
   const context = {
@@ -66,7 +68,7 @@ function pick<Name extends keyof KubectlFlags>(flags: KubectlFlags, ...names: Na
 function overriddenCluster(entry: ClusterEntry, flags: KubectlFlags): ClusterEntry {
   const trust = pick(flags, 'certificate-authority', 'insecure-skip-tls-verify');
   const cluster = { ...entry };
-  // An option about trust replaces all that the file says about trust, and another server has another name.
+  // A flag about trust replaces all trust settings of the file, and `--server` discards its `tls-server-name`.
   if (Object.keys(trust).length > 0) {
     delete cluster['certificate-authority'];
     delete cluster['certificate-authority-data'];

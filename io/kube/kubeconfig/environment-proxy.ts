@@ -2,8 +2,9 @@ import { BlockList, isIP } from 'node:net';
 import { withoutBrackets } from '../connector.ts';
 
 /**
- * The proxy that `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` give for a server, by the rules of Go. Those of Node and
- * undici differ: they know no CIDR ranges, prefer the names in lower case, and also send loopback through the proxy.
+ * Returns the proxy that `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` select for a server, by the rules of Go and thus of
+ * kubectl. Node and undici differ: they support no CIDR ranges, prefer the lower-case names, and also proxy loopback
+ * addresses.
  */
 export function environmentProxy(server: URL, env: NodeJS.ProcessEnv): string | undefined {
   const setting = (name: string): string => [env[name], env[name.toLowerCase()]].find(Boolean) ?? '';
@@ -24,7 +25,7 @@ function matches(rule: string, host: string, port: string): boolean {
   return onlyPort === port && isHost(host, withoutBrackets(named));
 }
 
-/** `example.com` is that host and those below it. `.example.com` and `*.example.com` are only those below it. */
+/** `example.com` matches that host and its subdomains. `.example.com` and `*.example.com` match only the subdomains. */
 function isHost(host: string, named: string): boolean {
   if (named === '') return false;
   if (isIP(host) !== 0) return isWithin(host, named);

@@ -1,3 +1,5 @@
+// Runs the exec credential plugin of a kubeconfig user, as kubectl does, and parses the token or client certificate
+// from the ExecCredential that it prints.
 import { z } from 'zod';
 import { errorText } from '#core/base/error-text.ts';
 import { checkHelperPolicy } from './helper-policy.ts';
@@ -17,7 +19,7 @@ const answer = z.object({
   }),
 });
 
-/** Runs the login helper that a user's `exec` names, by the protocol of `client.authentication.k8s.io`. */
+/** Runs the plugin that a user's `exec` names, by the `client.authentication.k8s.io` protocol. */
 export async function execLogin(exec: ExecEntry, cluster: ClusterEntry, around: LoginSurroundings): Promise<Login> {
   const { command = '', args = [], interactiveMode, installHint } = exec;
   const refusal = (why: string): Error => new KubeconfigError(`the login helper ${command} ${why}`);
@@ -54,7 +56,7 @@ async function clusterInfo(cluster: ClusterEntry): Promise<object> {
   };
 }
 
-/** No message quotes the output, which may hold a token. */
+/** No error message quotes the output, which may contain a token. */
 function loginIn(output: string, { apiVersion }: ExecEntry, refusal: (why: string) => Error): Login {
   const said = answer.safeParse(documentIn(output)).data;
   if (said === undefined) throw refusal('printed no ExecCredential with a status, in JSON or YAML');

@@ -1,3 +1,5 @@
+// Enforces `credentialPluginPolicy` of the user's kuberc file, so that we never run a credential plugin that kubectl
+// would refuse.
 import { existsSync } from 'node:fs';
 import { delimiter, join, normalize, sep } from 'node:path';
 import { z } from 'zod';
@@ -10,7 +12,7 @@ const kuberc = z.object({
   credentialPluginAllowlist: z.array(z.object({ command: z.string(), name: z.string() }).partial()).nullish(),
 });
 
-/** Throws if the user's kuberc forbids kubectl to run this login helper. */
+/** Throws `KubeconfigError` if the policy forbids this command. */
 export function checkHelperPolicy(command: string, env: NodeJS.ProcessEnv): void {
   if (env['KUBERC'] === 'off') return;
   const path = [env['KUBERC']].find(Boolean) ?? inKubeFolder('kuberc', env);

@@ -1,4 +1,4 @@
 import { ConfigError } from '../../process/environment.ts';
 
-/** The kubeconfig cannot be used, or the login that it names has failed. The message is a sentence for its owner. */
+/** The kubeconfig is unusable, or its credential plugin has failed. The message is meant for the user. */
 export class KubeconfigError extends ConfigError {}

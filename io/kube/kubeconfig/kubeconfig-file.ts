@@ -1,8 +1,13 @@
+// The schema of a kubeconfig file, and the reader for one such file. As in kubectl, empty values count as absent, and
+// relative paths are resolved against the file's folder.
 import { dirname, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { readYamlFile } from './yaml-file.ts';
 
-/** Removes what Go cannot tell from an absent field. So a field that is there overrides another one in a spread. */
+/**
+ * Removes the zero values that Go treats as absent, so that only fields that are really set override others in a
+ * spread.
+ */
 export function withoutEmpty<T extends object>(fields: T): Partial<T> {
   const isEmpty = (value: unknown): boolean =>
     Array.isArray(value)
@@ -82,7 +87,7 @@ export type UserEntry = z.infer<typeof user>;
 export type ExecEntry = z.infer<typeof exec>;
 export type ContextEntry = z.infer<typeof context>;
 
-/** What one kubeconfig file says, or several of them together. Paths are absolute. */
+/** The contents of one kubeconfig file, or of several merged. Paths are absolute. */
 export interface KubeconfigEntries {
   readonly currentContext: string | undefined;
   readonly clusters: ReadonlyMap<string, ClusterEntry>;
@@ -90,7 +95,7 @@ export interface KubeconfigEntries {
   readonly contexts: ReadonlyMap<string, ContextEntry>;
 }
 
-/** Undefined if the file does not exist. Relative paths in it start at its own folder. */
+/** Returns undefined if the file does not exist. */
 export function readKubeconfigFile(path: string): KubeconfigEntries | undefined {
   const found = readYamlFile(path, 'kubeconfig', file);
   if (found === undefined) return undefined;
@@ -108,7 +113,7 @@ const clusterPaths = ['certificate-authority'] as const;
 
 function userBelow(folder: string, entry: UserEntry): UserEntry {
   const resolved = below(folder, entry, ['client-certificate', 'client-key', 'tokenFile']);
-  // A command without a folder is looked for in the PATH.
+  // A command without a folder is looked up in the PATH.
   if (entry.exec?.command?.includes(sep) !== true) return resolved;
   return { ...resolved, exec: below(folder, entry.exec, ['command']) };
 }

@@ -1,3 +1,6 @@
+// Finds the Kubernetes cluster and credentials as kubectl does: from flags and kubeconfig files, or else from the pod's
+// ServiceAccount. This is the entry point of the folder, for the kubectl plugin, the SDK and the programs in the
+// cluster.
 import type { CredentialSource } from '../credentials.ts';
 import { checkChoice } from './check-choice.ts';
 import { chooseContext, type Choice, type KubectlFlags } from './choose-context.ts';
@@ -11,27 +14,27 @@ import { oidcLogin } from './oidc-login.ts';
 import { ownPod, type OwnPod } from './own-pod.ts';
 import { UserCredentials } from './user-credentials.ts';
 
-/** The cluster to which kubectl would go with the same options and environment, and the user it would be there. */
+/** The cluster and user that kubectl would use with the same flags and environment. */
 export interface Kubeconfig {
   readonly credentials: CredentialSource & Pick<UserCredentials, 'token'>;
   /** Empty if no context was used. */
   readonly context: string;
   readonly namespace: string;
-  /** The user who is impersonated. */
+  /** The impersonated user. */
   readonly actsAs: string | undefined;
-  /** Options that lead kubectl to this cluster as this user, even if the current context has changed since. */
+  /** Flags that make kubectl use this cluster and user, even if the current context has changed since. */
   readonly kubectlArguments: readonly string[];
 }
 
 export interface Surroundings extends LoginSurroundings {
-  /** Whether a pod reaches the API server of its own cluster directly, whatever `HTTPS_PROXY` says. */
+  /** Whether a pod connects directly to its own cluster's API server, ignoring `HTTPS_PROXY`. */
   readonly isDirectInPod?: boolean;
-  /** Where a pod has the files of its ServiceAccount, if not in the usual place. */
+  /** Overrides the folder in which a pod has the files of its ServiceAccount. */
   readonly accountFolder?: string;
 }
 
 /**
- * Reads the kubeconfig by the rules of client-go's `tools/clientcmd`. Opens no connection and runs no login yet. Throws
+ * Loads the kubeconfig by the rules of client-go's `tools/clientcmd`. Does not connect or log in yet. Throws
  * `KubeconfigError`.
  */
 export function loadKubeconfig(given: KubectlFlags, around: Surroundings): Kubeconfig {
@@ -39,7 +42,7 @@ export function loadKubeconfig(given: KubectlFlags, around: Surroundings): Kubec
   const files = mergeFiles(flags.kubeconfig, around.env);
   const chosen = chooseContext(files, flags);
   const pod = ownPod(around.env, around.accountFolder);
-  // A context that names a cluster means that one, also if its entry is missing.
+  // A context that names a cluster never falls back to the pod's cluster, even if that entry is missing.
   const isOwnCluster = pod !== undefined && chosen.clusterName === '' && chosen.cluster.server === undefined;
   const choice = isOwnCluster ? inOwnCluster(chosen, pod, flags) : chosen;
   const url = serverOf(choice, around.env, files.missing);
@@ -62,20 +65,20 @@ export function loadKubeconfig(given: KubectlFlags, around: Surroundings): Kubec
 }
 
 /**
- * The credentials of the operator, the data API and the dashboard: those of a kubeconfig, or else those of their pod. A pod
- * often has `HTTPS_PROXY` for the way out of the cluster, and such a proxy does not reach the API server.
+ * The credentials of the operator, the data API and the dashboard: from a kubeconfig, or else from their pod. A pod
+ * often has `HTTPS_PROXY` for egress, and such a proxy cannot reach the API server, so it is bypassed.
  */
 export function programCredentials(env: NodeJS.ProcessEnv, accountFolder?: string): CredentialSource {
   const place = accountFolder === undefined ? {} : { accountFolder };
   return loadKubeconfig({}, { env, isDirectInPod: true, ...place }).credentials;
 }
 
-/** The credentials in one file. No variable of the environment changes where they lead. */
+/** The credentials in one kubeconfig file. Environment variables have no effect on them. */
 export function credentialsIn(kubeconfig: string): CredentialSource {
   return loadKubeconfig({ kubeconfig }, { env: {} }).credentials;
 }
 
-/** Go sends the account of a URL if the request has no other authorization. */
+/** Go sends the user name and password of a URL if the request has no other authorization. */
 function accountIn({ username, password }: URL): { username?: string; password?: string } {
   return username === '' ? {} : { username: decodeURIComponent(username), password: decodeURIComponent(password) };
 }
@@ -92,7 +95,10 @@ function inOwnCluster(choice: Choice, pod: OwnPod, flags: KubectlFlags): Choice 
   return { ...choice, cluster, user };
 }
 
-/** Without any server kubectl tries `localhost:8080`. No cluster listens there any more, but other programs do. */
+/**
+ * Throws if no server is configured. kubectl would try `localhost:8080`, where no cluster listens any more, but other
+ * programs do.
+ */
 function serverOf({ cluster, clusterName }: Choice, env: NodeJS.ProcessEnv, missing: readonly string[]): URL {
   const server = cluster.server ?? env['KUBERNETES_MASTER'];
   if (!server) {
@@ -113,7 +119,7 @@ function proxyOf({ cluster }: Choice, server: URL, env: NodeJS.ProcessEnv): stri
   throw new KubeconfigError(`${name} is not a URL with http://, https:// or socks5://`);
 }
 
-/** Credentials that are written in the kubeconfig or given as options win over a login. */
+/** Credentials in the kubeconfig or in flags take precedence over a login. */
 function loginOf(choice: Choice, pinned: KubectlFlags, around: Surroundings): (() => Promise<Login>) | undefined {
   const { user, cluster } = choice;
   const { exec } = user;

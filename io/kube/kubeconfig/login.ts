@@ -1,25 +1,29 @@
+// Runs an external program that logs the user in to a Kubernetes cluster. Shared by exec credential plugins
+// (`exec-login.ts`) and OIDC (`oidc-login.ts`).
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 
-/** What another program has got for the user: a token, a certificate with its key, or both. */
+/** The credentials that a login produced: a token, a certificate with its key, or both. */
 export interface Login {
   readonly token?: string | undefined;
   readonly certificate?: { readonly cert: string; readonly key: string };
-  /** Infinity if the login holds until the server refuses it. */
+  /** Infinity if the credentials are valid until the server rejects them. */
   readonly expiresAtMs: number;
 }
 
-/** What a program that logs the user in gets from this one. */
+/** What the login program inherits from this process. */
 export interface LoginSurroundings {
   readonly env: NodeJS.ProcessEnv;
-  /** Whether stdin is a terminal on which the user may be asked something. */
+  /** Whether stdin is a terminal on which the user may be prompted. */
   readonly hasTerminal?: boolean;
-  /** Ends a login that is under way. */
+  /** Aborts a login that is in progress. */
   readonly signal?: AbortSignal;
 }
 
-/** Runs a program to its end. It writes to our stderr, so that the user sees a device code or a question at once. */
+/**
+ * Runs a program to completion. It inherits our stderr, so that the user sees a device code or a prompt immediately.
+ */
 export async function runLoginProgram(
   command: string,
   args: readonly string[],

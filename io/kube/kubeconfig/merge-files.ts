@@ -1,21 +1,22 @@
+// Finds the user's kubeconfig files and merges them by kubectl's rules.
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { KubeconfigError } from './kubeconfig-error.ts';
 import { readKubeconfigFile, type KubeconfigEntries } from './kubeconfig-file.ts';
 
 export interface MergedFiles extends KubeconfigEntries {
-  /** The files of the list that do not exist. */
+  /** The listed files that do not exist. */
   readonly missing: readonly string[];
 }
 
 /**
- * Reads the file of `--kubeconfig`, or else those of `KUBECONFIG`, or else `~/.kube/config`. The first file that has a
- * name gives the whole entry of that name, and the first that has a current context gives that.
+ * Reads the file of `--kubeconfig`, or else those of `KUBECONFIG`, or else `~/.kube/config`. For each name the whole
+ * entry comes from the first file that has it, and so does the current context.
  */
 export function mergeFiles(explicit: string | undefined, env: NodeJS.ProcessEnv): MergedFiles {
   const usual = inKubeFolder('config', env);
   const listed = env['KUBECONFIG'] ? env['KUBECONFIG'].split(delimiter).filter(Boolean) : [usual];
-  // The user of a pod may have a home that it cannot enter. That is no reason to stop.
+  // A pod's user may have a home directory that it cannot access. That must not be an error.
   const readFile = (path: string) => (path === usual && !existsSync(path) ? undefined : readKubeconfigFile(path));
   const read = (explicit === undefined ? listed : [explicit]).map((path) => ({ path, file: readFile(path) }));
   const files = read.flatMap(({ file }) => file ?? []);

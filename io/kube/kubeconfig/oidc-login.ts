@@ -1,3 +1,5 @@
+// Supports kubeconfig users with the auth-provider `oidc`: uses their stored ID token, and has kubectl refresh it when
+// it has expired.
 import { errorText } from '#core/base/error-text.ts';
 import { KubeconfigError } from './kubeconfig-error.ts';
 import type { UserEntry } from './kubeconfig-file.ts';
@@ -7,8 +9,8 @@ import { runLoginProgram, type Login, type LoginSurroundings } from './login.ts'
 const earlyMs = 10_000;
 
 /**
- * The `id-token` of the auth-provider `oidc`. kubectl renews one that has expired, because it also stores the new refresh
- * token in the kubeconfig. A provider may accept each refresh token only once, so renewing it here could log kubectl out.
+ * Returns the user's `id-token`. Refreshing is left to kubectl, which also saves the new refresh token in the
+ * kubeconfig. A provider may accept each refresh token only once, so refreshing here could log kubectl out.
  */
 export async function oidcLogin(
   readUser: () => UserEntry,

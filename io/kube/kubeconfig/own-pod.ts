@@ -1,16 +1,18 @@
+// The in-cluster configuration: the API server address and ServiceAccount files that Kubernetes gives to a pod. It is
+// the fallback when no kubeconfig names a cluster.
 import { existsSync, readFileSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
 import type { ClusterEntry, UserEntry } from './kubeconfig-file.ts';
 
-/** What Kubernetes gives to a program in a pod, in the words of a kubeconfig. */
+/** The configuration in the form of kubeconfig entries. */
 export interface OwnPod {
   readonly cluster: ClusterEntry;
   readonly user: UserEntry;
   readonly namespace: string | undefined;
 }
 
-/** Undefined outside a pod, and in a pod without the token of its ServiceAccount. */
+/** Returns undefined outside a pod, and in a pod without a ServiceAccount token. */
 export function ownPod(
   env: NodeJS.ProcessEnv,
   folder = '/var/run/secrets/kubernetes.io/serviceaccount',

@@ -1,10 +1,11 @@
+// Loads the PEM certificates and keys, and other files, that a kubeconfig refers to.
 import { readFile } from 'node:fs/promises';
 import { errorText } from '#core/base/error-text.ts';
 import { KubeconfigError } from './kubeconfig-error.ts';
 
 type PemField = 'certificate-authority' | 'client-certificate' | 'client-key';
 
-/** A certificate or key, which an entry has either as a path or, in the field with `-data`, as base64. */
+/** Loads a certificate or key, which an entry gives either as a path or as base64 in the `-data` field. */
 export async function pemOf(
   entry: Partial<Record<PemField | `${PemField}-data`, string | undefined>>,
   field: PemField,

@@ -1,3 +1,5 @@
+// Turns the selected kubeconfig user and cluster into TLS settings and request headers for `KubeClient`, and refreshes
+// them as tokens rotate or logins expire.
 import { getCACertificates } from 'node:tls';
 import type { Credentials, CredentialSource, TlsSettings } from '../credentials.ts';
 import type { ClusterEntry, UserEntry } from './kubeconfig-file.ts';
@@ -5,21 +7,21 @@ import type { Login } from './login.ts';
 import { namedFile, pemOf } from './pem.ts';
 
 /**
- * How long credentials are used before their files are read again. Tokens of service accounts are renewed well before
- * they expire, so this is often enough.
+ * How long credentials are cached before their files are read again. ServiceAccount tokens are rotated well before they
+ * expire, so this is often enough.
  */
 const freshMs = 10_000;
 
 export interface UserAtCluster extends Pick<Credentials, 'server' | 'proxy'> {
   readonly cluster: ClusterEntry;
   readonly user: UserEntry;
-  /** Absent if the kubeconfig has the credentials itself. */
+  /** Undefined if the kubeconfig contains the credentials itself. */
   readonly logIn: (() => Promise<Login>) | undefined;
 }
 
 /**
- * The credentials of a kubeconfig's user, kept up to date. A login may ask the user something, so it is repeated only when
- * it has expired or the server has refused it, and calls that wait for it share one.
+ * The current credentials of a kubeconfig user. A login may prompt the user, so it is repeated only when it has expired
+ * or the server has rejected it, and concurrent calls share one login.
  */
 export class UserCredentials implements CredentialSource {
   readonly #of: UserAtCluster;
@@ -49,7 +51,7 @@ export class UserCredentials implements CredentialSource {
   }
 
   refused(credentials: Credentials): void {
-    // Many calls are refused at once. Only the first of them ends the login.
+    // Many calls are rejected at the same time. Only the first of them invalidates the login.
     if (this.#staleAtMs === Infinity || this.#loginOf.get(credentials) !== this.#login) return;
     this.#login = undefined;
     this.#staleAtMs = 0;
@@ -78,7 +80,7 @@ async function trustOf(cluster: ClusterEntry): Promise<TlsSettings> {
   const servername = cluster['tls-server-name'];
   const named = servername === undefined ? {} : { servername };
   if (cluster['insecure-skip-tls-verify'] === true) return { ...named, rejectUnauthorized: false };
-  // Without an authority kubectl trusts those of the system. Node alone would trust only its own list.
+  // Without a CA, kubectl trusts the system's certificates. By default Node would trust only its bundled ones.
   const ca =
     (await pemOf(cluster, 'certificate-authority')) ??
     [...new Set([...getCACertificates('system'), ...getCACertificates('default')])].join('\n');
@@ -97,7 +99,7 @@ async function authorization(user: UserEntry, login: Login | undefined): Promise
   return { authorization: `Basic ${Buffer.from(`${user.username}:${user.password ?? ''}`).toString('base64')}` };
 }
 
-/** The file wins over `token`, which counts only while the file cannot be read. */
+/** `tokenFile` takes precedence. `token` is the fallback while the file cannot be read. */
 async function tokenOf({ token, tokenFile }: UserEntry, login: Login | undefined): Promise<string | undefined> {
   if (tokenFile === undefined) return token ?? login?.token;
   try {
@@ -122,7 +124,7 @@ function impersonation(user: UserEntry): Credentials['headers'] {
   return Object.fromEntries(headers.map(([name, values]) => [`impersonate-${name}`, values.map(bytes)]));
 }
 
-/** Escapes what the name of a header cannot hold. */
+/** Percent-encodes the characters that a header name cannot contain. */
 function headerName(key: string): string {
   return key.replaceAll(/[^\w!#$&'*+.^`|~-]/gu, (character) =>
     Buffer.from(character).toString('hex').toUpperCase().replaceAll(/../g, '%$&'),

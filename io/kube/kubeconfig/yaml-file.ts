@@ -1,3 +1,4 @@
+// Parses and validates kubeconfig and kuberc files with kubectl's dialect of YAML.
 import { readFileSync } from 'node:fs';
 import { boolYaml11Tag, CORE_SCHEMA, defineScalarTag, loadAll, mergeTag, YAMLException } from 'js-yaml';
 import type { z } from 'zod';
@@ -7,19 +8,19 @@ import { KubeconfigError } from './kubeconfig-error.ts';
 const textTag = (name: string, resolve: (source: string) => string) =>
   defineScalarTag(`tag:yaml.org,2002:${name}`, { resolve, identify: () => false });
 
-/** kubectl turns YAML into JSON first, where these are texts. */
+/** kubectl converts YAML to JSON first, so binary values and timestamps become strings. */
 const binaryTag = textTag('binary', (source) => Buffer.from(source, 'base64').toString());
 const timestampTag = textTag('timestamp', (source) => source);
 
-/** To kubectl `yes` is true, `<<` merges, and the last of two equal keys counts. */
+/** For kubectl `yes` is true, `<<` merges, and the last of two equal keys wins. */
 const asKubectl = { schema: CORE_SCHEMA.withTags(boolYaml11Tag, mergeTag, binaryTag, timestampTag), json: true };
 
-/** The first document of a text in YAML or JSON. Throws `YAMLException`, whose message quotes the text. */
+/** Parses the first document of a YAML or JSON text. Throws `YAMLException`, whose message quotes the text. */
 export function parseAsKubectl(text: string): unknown {
   return loadAll(text, asKubectl)[0];
 }
 
-/** PowerShell writes UTF-16, with a mark of the byte order. */
+/** PowerShell writes UTF-16 with a byte order mark. */
 function textOf(bytes: Buffer): string {
   const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
   return new TextDecoder(encoding).decode(bytes);
@@ -33,7 +34,7 @@ export function readYamlFile<T>(path: string, what: string, schema: z.ZodType<T>
     document = parseAsKubectl(textOf(readFileSync(path)));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    // The whole message quotes lines of the file, which may hold a token.
+    // The exception's full message quotes lines of the file, which may contain a token.
     if (error instanceof YAMLException) throw refusal(`line ${(error.mark?.line ?? 0) + 1}: ${error.reason}`);
     throw refusal(errorText(error));
   }

@@ -1,5 +1,7 @@
--- The keys of a connection's runs without an object, in the order of `keyNames`.
--- A live small run of 0.4.0 has its name in `small` and not in `live`. Its head begins with `smallMark`, and it has a state.
+-- Included by every script of the CanvasRun store: names the Redis keys of one connection's runs, in the order of
+-- `keyNames`, and defines the helpers that write and delete runs while tracking their total size.
+-- A live legacy small run of 0.4.0 is listed in `small` instead of `live`. Its head begins with `smallMark`, and it has
+-- a field in `states`.
 local revision, heads, specs, uids, live, succeeded, failed, expiry, taken, asked, apart, bytes,
   small, states, _, _, owed = unpack(KEYS)
 local grown = 0
@@ -11,7 +13,8 @@ local function unshelve(name)
   for _, order in ipairs({live, succeeded, failed, expiry, small, owed}) do redis.call('ZREM', order, name) end
   redis.call('HDEL', states, name)
 end
--- Forgets all names but the last `most` since `oldestMs`, books the bytes, and keeps the store from expiring.
+-- Trims the recently used names to the last `most` since `oldestMs`, updates the total size, and removes the store's
+-- expiry.
 local function finish(most, oldestMs)
   redis.call('ZREMRANGEBYSCORE', taken, '-inf', '(' .. oldestMs)
   redis.call('ZREMRANGEBYRANK', taken, 0, -tonumber(most) - 1)
@@ -20,7 +23,7 @@ local function finish(most, oldestMs)
     for _, key in ipairs(KEYS) do redis.call('PERSIST', key) end
   end
 end
--- Drops runs, and returns their UIDs. At most some thousand names fit into one command.
+-- Deletes runs, and returns their UIDs. One command can take only a few thousand names.
 local function drop(names)
   local found = redis.call('HMGET', uids, unpack(names))
   local hasApart = redis.call('EXISTS', apart) == 1

@@ -1,8 +1,9 @@
+// Cursor pagination over a Redis sorted set of run names that are scored by time. Used for the lists of CanvasRuns.
 import type { Redis } from 'ioredis';
 import { answered } from '../../brokers/redis/answered.ts';
 import { oldestFirst, type ShelfMark, type ShelfPage } from '../run-queries.ts';
 
-/** Reads a page of a sorted set of names, the latest first. Names with the time of `after` may make it longer than `most`. */
+/** Reads one page, latest first. Names with the same time as `after` may make it longer than `most`. */
 export async function readMarks(
   client: Redis,
   key: string,

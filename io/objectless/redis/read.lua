@@ -1,5 +1,6 @@
--- Returns five texts for each run, for as many runs as fit but at least one: head, spec, and of a small run its state, its
--- UID and the canvas that is kept apart. A missing text is empty. ARGV: the most bytes, then names.
+-- Reads CanvasRuns by name, as many as fit a size limit but at least one. ARGV: the maximum bytes, then the names.
+-- Returns five texts for each run: head and spec, and for a legacy small run of 0.4.0 also its state, UID and offloaded
+-- canvas. A missing text is empty.
 --include keys.lua
 local texts, size = {}, 0
 for at = 2, #ARGV do

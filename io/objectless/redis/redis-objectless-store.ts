@@ -1,3 +1,6 @@
+// The Redis implementation of the store of CanvasRuns (runs of sent canvases that have no Workflow object), for one
+// connection of one namespace. Hashes hold the runs by name, and sorted sets list them by state and time. Lua scripts
+// make the writes.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
@@ -30,7 +33,7 @@ import { abridged, headText, parseRun, specText } from '../objectless-text.ts';
 import { shownSmallRun, smallMark, type ReleasedSmallStore, type SmallRecord } from '../released-small-runs.ts';
 import { readMarks } from './read-marks.ts';
 
-/** The ends of the store's keys, in the order in which each script gets them. They must never change. */
+/** The suffixes of the store's keys, in the order in which each script gets them. They must never change. */
 const keyNames = [
   ...[
     'revision',
@@ -64,11 +67,13 @@ export interface ObjectlessPlace {
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`, `''` for none. */
   readonly prefix: string;
-  /** A new namespace of the same name has another UID, and none of the runs of the old one. */
+  /** A new namespace of the same name has another UID, so it gets none of the old one's runs. */
   readonly namespaceUid: string;
   /** The name of the connection. */
   readonly connection: string;
-  /** Where clients read the rules for direct sending. Default: in the same Redis, without a prefix. */
+  /**
+   * Where clients read the rules for sending a canvas directly to workers. Default: the same Redis, without a prefix.
+   */
   readonly rules?: RuleLocation;
 }
 
@@ -84,7 +89,7 @@ export async function forgetRunNames(place: ObjectlessPlace, beforeMs: number): 
   await answered(place.client.zremrangebyscore(objectlessKey(place, 'taken'), '-inf', `(${beforeMs}`));
 }
 
-/** Keeps runs without an object in the Redis of results. */
+/** Stores CanvasRuns in the results Redis. */
 export class RedisObjectlessStore implements ObjectlessStore {
   readonly namespaceUid: string;
   readonly records: RedisRecordStore;
@@ -214,7 +219,9 @@ export class RedisObjectlessStore implements ObjectlessStore {
     await answered(client.del(ledger));
   }
 
-  /** Only a small run needs its canvas to be listed. */
+  /**
+   * Reads runs for a list. The head is enough, except for a legacy small run, whose status is computed from its canvas.
+   */
   async #listed(
     names: readonly string[],
     { smallWith = '' }: ShelfPage,
@@ -232,7 +239,7 @@ export class RedisObjectlessStore implements ObjectlessStore {
     });
   }
 
-  /** The texts for the first of these names, and at least for one. */
+  /** Reads the texts of as many of these names as fit one call, from the start, and at least one. */
   async #readSome(names: readonly string[]): Promise<readonly SmallRecord[]> {
     const asked = names.slice(0, readAtOnce);
     const texts = (await this.#run(scripts.read, [limits.fetchedBytes, ...asked])) as readonly string[];

@@ -1,10 +1,12 @@
+// Finds the names of CanvasRuns in Redis without loading the runs: those that are live, or those with a given `run48`,
+// the start of a run's UID that its task ids contain.
 import { run48Of } from '#core/base/task-id.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import { objectlessKey, RedisObjectlessStore, type ObjectlessPlace } from './redis-objectless-store.ts';
 
 const scannedAtOnce = 2_000;
 
-/** The names of a connection's runs without an object, read without their records. Methods throw `BrokerUnavailable`. */
+/** Covers the runs of one connection. Methods throw `BrokerUnavailable`. */
 export class RunNames {
   readonly #place: ObjectlessPlace;
 
@@ -12,7 +14,7 @@ export class RunNames {
     this.#place = place;
   }
 
-  /** The newest live runs, and how many are left out. */
+  /** The newest live runs, and how many others are omitted. */
   async live(most: number): Promise<{ readonly names: readonly string[]; readonly others: number }> {
     const { client } = this.#place;
     const newest = async (order: 'Live' | 'small' | 'driven', count: number) => {
@@ -20,14 +22,14 @@ export class RunNames {
       const [names, all] = await answered(Promise.all([client.zrevrange(key, 0, count - 1), client.zcard(key)]));
       return { names, others: Math.max(0, all - count) };
     };
-    // In this order, because the engine may take a run over meanwhile.
+    // Read in this order, so that a run that the engine takes over meanwhile is not missed.
     const parts = [await newest('driven', most), await newest('small', most), await newest('Live', most)].toReversed();
     return { names: parts.flatMap(({ names }) => names), others: parts.reduce((sum, { others }) => sum + others, 0) };
   }
 
   /**
-   * The runs, live or ended, whose UIDs begin with these 48 bits. An index would cost each run a write for the sake of a rare
-   * look, so this goes through all UIDs until it has them.
+   * Returns the names of the runs, live or ended, whose UIDs begin with these 48 bits. An index would cost every run a
+   * write for the sake of a rare lookup, so this scans all UIDs until it has found them.
    */
   async of(run48s: ReadonlySet<string>): Promise<ReadonlyMap<string, string>> {
     const [{ client }, key] = [this.#place, objectlessKey(this.#place, 'uids')];

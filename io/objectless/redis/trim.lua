@@ -1,7 +1,9 @@
--- Drops ended runs. The keys of their runs stay for a minute, in case the engine still has something to send for them. A
--- store without live runs expires unless an operator looks after it, because its namespace may be gone. ARGV: the time
--- (ms), the most succeeded runs, the most failed ones, the most bytes, the most to drop, seconds that an idle store
--- stays, then the keys of a run, each with * for its UID. Returns how many were dropped.
+-- Deletes ended CanvasRuns that have expired or exceed the limits. The engine's keys of such a run stay for a minute,
+-- in case it still has something to send. A store without live runs expires unless an operator keeps trimming it,
+-- because its namespace may have been deleted.
+--
+-- ARGV: the time (ms); the maximum succeeded runs, failed runs, bytes, and runs to delete; the TTL of an idle store
+-- (s); then the engine's keys of a run, each with * for the UID. Returns how many runs were deleted.
 --include keys.lua
 --include ../../redis/reserve.lua
 local isFull = isRedisFull(heads)

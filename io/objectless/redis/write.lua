@@ -1,7 +1,10 @@
--- Makes the writes of a change. A full Redis refuses a script only at its first write, which therefore is one that needs
--- memory. ARGV: the revision before and after, the time (ms), how many names are remembered, the oldest time at which one
--- is, the connection's `resultKeyPrefix`, then six values for each write: its kind, the name, and what the kind needs. Returns `Outdated`, or the indexes of
--- the refused writes.
+-- Applies the operator's writes to the CanvasRun store (add, change, end or remove runs) if the store still has the
+-- expected revision. A full Redis refuses a script only at its first write, so the first write is one that needs
+-- memory.
+--
+-- ARGV: the revision before and after, the time (ms), how many recent names to remember, the oldest time to remember,
+-- the connection's `resultKeyPrefix`, then six values for each write: its kind, the name, and the kind's arguments.
+-- Returns `Outdated`, or the indexes of the refused writes.
 --include keys.lua
 --include ../../redis/reserve.lua
 --include ../../sent-canvases/redis/records.lua
@@ -19,7 +22,8 @@ local function hasOpenStep(key)
   return false
 end
 
--- The worker of an open step may ask for a claim long after the run was dropped. Other steps come again only as redeliveries.
+-- The worker of an open step may try to claim it long after the run was deleted, so its tombstone lasts longer. Other
+-- steps come again only as redeliveries.
 local function replaceByTombstone(prefix, name, run48)
   local key = recordKey(prefix, run48)
   local hasSteps, seconds = redis.call('HGET', key, 'total') ~= '0', hasOpenStep(key) and RECORD_SECONDS or TOMBSTONE_SECONDS

@@ -1,7 +1,9 @@
+// An in-memory `ChordCounter`, for local runs and tests.
+
 interface Report {
   readonly groupId: string;
   readonly taskId: string;
-  /** The member's place. Members with null come last. */
+  /** The member's position in the chord. Members with null come last. */
   readonly index: number | null;
   readonly entry: string;
 }
@@ -24,12 +26,12 @@ export class MemoryChordCounter {
     return Promise.resolve();
   }
 
-  /** `nesting` is a result tuple that says how the results are nested. */
+  /** `nesting` is a Celery result tuple that says how the results are nested. */
   nest(groupId: string, nesting: string): void {
     this.#chord(groupId).nesting = nesting;
   }
 
-  /** As `add_to_chord`. */
+  /** Like Celery's `add_to_chord`. */
   addMember(groupId: string): void {
     this.#chord(groupId).added += 1;
   }

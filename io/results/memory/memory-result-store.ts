@@ -1,3 +1,5 @@
+// An in-memory `ResultStore`, for local runs and tests. Like the one in Redis, it never overwrites a success, and
+// notifies subscribers of each stored result.
 import { utf8Length } from '#core/base/utf8-length.ts';
 import { endNumberOf } from '#core/celery/end-number.ts';
 import { mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
@@ -24,7 +26,7 @@ export class MemoryResultStore implements ResultStore {
   readonly #texts: Map<string, string>;
   readonly #listening = new Set<Listening>();
 
-  /** `texts`: the stored results by id, for callers that want to read them or to lose some. */
+  /** `texts`: the stored results by id, for callers that want to read them or to simulate their loss. */
   constructor(texts: Map<string, string> = new Map()) {
     this.#texts = texts;
   }

@@ -1,3 +1,5 @@
+// Lists and reads the task results that are stored in Redis under Celery's keys, so that the data API can show them to
+// users.
 import type { Redis } from 'ioredis';
 import type { KeptResult } from '#core/queue-contents/show-task-result.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
@@ -5,10 +7,10 @@ import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import { storedText } from './stored-text.ts';
 
-/** How many keys one call goes through while it looks for results, and how many calls are made. */
+/** The COUNT of one SCAN call, and the maximum number of calls. */
 const [KEYS_A_CALL, MOST_CALLS] = [1_000, 200];
 
-/** The results of one connection. */
+/** Where the results of one connection are stored. */
 export interface ResultPlace {
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`, `''` for none. */
@@ -16,8 +18,8 @@ export interface ResultPlace {
 }
 
 /**
- * What the keys of the connection's results begin with. Celery 5.2 ignores the prefix: what lies there may belong to other
- * namespaces, and is nobody's business.
+ * The key prefixes of the connection's results. Celery 5.2 ignores the connection's prefix, but unprefixed keys may
+ * belong to other namespaces, so they are not exposed.
  */
 function keyPrefixes(prefix: string): readonly string[] {
   return resultPlaces(prefix)
@@ -25,7 +27,7 @@ function keyPrefixes(prefix: string): readonly string[] {
     .map((place) => place + resultKeyPrefix);
 }
 
-/** Reads results by their ids, at most so many bytes of each. Throws `BrokerUnavailable`. */
+/** Reads results by id, each truncated to `mostBytes`. Throws `BrokerUnavailable`. */
 export async function readKept(
   { client, prefix }: ResultPlace,
   ids: readonly string[],
@@ -44,7 +46,7 @@ export async function readKept(
     const answers = (await answered(calls.exec())) ?? [];
     ids.forEach((id, at) => {
       const [length, lifeMs, text] = answers.slice(at * 3, at * 3 + 3).map(([, answer]) => answer);
-      // A key of another type answers with an error. It holds no result.
+      // A key of another type replies with an error. It holds no result.
       if (typeof length !== 'number' || length === 0 || !Buffer.isBuffer(text) || found.has(id)) return;
       const expiresAtMs = Number(lifeMs) > 0 ? Date.now() + Number(lifeMs) : undefined;
       found.set(id, { id, bytes: length, text: storedText(text), isWhole: length <= mostBytes, expiresAtMs });
@@ -54,7 +56,7 @@ export async function readKept(
 }
 
 /**
- * Finds ids of results, in no order. May find fewer than there are in a large Redis. Throws `BrokerUnavailable`, with
+ * Scans for the ids of results, unordered. In a large Redis it may not find them all. Throws `BrokerUnavailable`, with
  * `isForbidden` if the account may not list keys.
  */
 export async function findKept({ client, prefix }: ResultPlace, most: number): Promise<readonly string[]> {

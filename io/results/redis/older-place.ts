@@ -1,14 +1,14 @@
 import { isNotPermitted } from '../../redis/not-permitted.ts';
 
 /**
- * A key prefix under which older releases of Celery store their results. The account need not have access to it: after
- * one refusal it is not tried again.
+ * A Redis key prefix under which older releases of Celery store their results. The account need not have access to it:
+ * after one ACL error it is not tried again.
  */
 export class OlderPlace {
   readonly keyPrefix: string;
   /**
-   * Whether only this connection uses the place, because its name contains the connection's prefix. Otherwise it also
-   * contains results of others.
+   * Whether only this connection uses these keys, because they contain the connection's prefix. Otherwise they also
+   * hold the results of others.
    */
   readonly isOwn: boolean;
   #isRefused = false;

@@ -1,3 +1,5 @@
+// Counts the finished members of native Celery chords in Redis, with Celery's own keys and protocol, so that Arpeggio's
+// workers and Celery's can serve the same chord.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as after } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
@@ -9,7 +11,7 @@ import { ResultStoreUnavailable } from '../result-store.ts';
 import { OlderPlace } from './older-place.ts';
 import { RESULT_EXPIRES_SECONDS } from './redis-result-store.ts';
 
-/** Celery's value. If the reporter that claimed the body dies, the next report after this time gets it. */
+/** Lifetime of a claim on the body, as in Celery. If its holder dies, the next report after this time gets the body. */
 const CLAIM_SECONDS = 21;
 /** How long a finished chord is remembered, in case members report again. */
 const DONE_SECONDS = 300;
@@ -51,7 +53,7 @@ return 1
 export interface ChordReport {
   readonly groupId: string;
   readonly taskId: string;
-  /** The member's place. Members with null come last. */
+  /** The member's position in the chord. Members with null come last. */
   readonly index: number | null;
   /** `[1, id, status, result]` as JSON. */
   readonly entry: string;
@@ -61,8 +63,8 @@ export interface ChordReport {
 const groupKeyPrefix = 'celery-taskset-meta-';
 
 /**
- * Counts the members of a native chord under the keys that Celery's workers use. Older releases of Celery use other
- * keys, so a report is repeated there while the chord is not complete here.
+ * Older releases of Celery use other key prefixes, so a report is repeated under those while the chord is incomplete
+ * under the current one.
  */
 export class RedisChordCounter {
   readonly #client: Redis;
@@ -74,7 +76,7 @@ export class RedisChordCounter {
     this.#client = client;
     const [own, ...older] = resultPlaces(prefix);
     this.#keyPrefix = own + groupKeyPrefix;
-    // Nothing is written outside the connection's prefix. Celery 5.2 knows no prefix for results, so its members are
+    // Nothing is written outside the connection's prefix. Celery 5.2 supports no prefix for results, so its members are
     // not counted together with others.
     this.#older = older.filter((place) => place !== '').map((place) => new OlderPlace(place + groupKeyPrefix, true));
   }
@@ -92,8 +94,8 @@ export class RedisChordCounter {
   }
 
   /**
-   * Resolves to a token if this reporter has to send the body. `takesOver`: waits while another reporter has claimed
-   * it. That one may have died, and after this report no other one would come.
+   * Resolves to a token if this reporter has to send the body. With `takesOver` it waits while another reporter has
+   * claimed the body: that one may have died, and no further report would come.
    */
   async report(part: ChordReport, { takesOver = false } = {}): Promise<string | undefined> {
     const token = randomUUID();

@@ -1,3 +1,5 @@
+// Celery's Redis result backend: stores, reads and deletes task results, and subscribes to new ones, with the same
+// keys, channels and rules as Celery. It also reads the key prefixes that older Celery releases use.
 import type { Redis } from 'ioredis';
 import { openPartsKey } from '#core/attempts/open-parts.ts';
 import { chunksOf } from '#core/base/chunks.ts';
@@ -27,7 +29,7 @@ import { storedText } from './stored-text.ts';
 /** Celery's default for `result_expires`. */
 export const RESULT_EXPIRES_SECONDS = 86_400;
 
-/** How many keys one call covers. A script blocks all other clients, so a long one would make them wait. */
+/** Maximum number of keys in one call. A script blocks all other clients, so a long one would make them wait. */
 const KEYS_A_CALL = 500;
 
 export interface RedisResultStoreOptions {
@@ -37,7 +39,7 @@ export interface RedisResultStoreOptions {
   readonly openSubscriber: () => Redis;
   /** The connection's `resultKeyPrefix`, `''` for none. */
   readonly prefix: string;
-  /** How long results are kept. 0: for ever. Default: a day. */
+  /** How long results are kept. 0: forever. Default: a day. */
   readonly expiresSeconds?: number;
 }
 
@@ -46,7 +48,10 @@ const glanceAtResults = redisScript(glanceScript);
 const readSmallHash = redisScript(
   `return redis.call('HLEN', KEYS[1]) <= 10000 and redis.call('HGETALL', KEYS[1]) or {}`,
 );
-/** A result whose state is not at its beginning, such as a compressed one, counts as ended. */
+/**
+ * Deletes only results in a final state. One whose state is not at its start, such as a compressed one, counts as
+ * final.
+ */
 const deleteEnded = redisScript(`
 for _, key in ipairs(KEYS) do
   local head = redis.pcall('GETRANGE', key, 0, 255)
@@ -56,16 +61,15 @@ end`);
 
 type Look<Found> = (keyPrefix: string, ids: readonly string[]) => Promise<readonly (Found | undefined)[]>;
 
-/**
- * Celery's Redis result backend, with the same keys, channels and rules. Also reads results where Celery's older
- * releases store them.
- */
+/** The `ResultStore` in Redis. */
 export class RedisResultStore implements ResultStore {
   readonly #options: RedisResultStoreOptions;
   readonly #keyPrefix: string;
   readonly #older: readonly OlderPlace[];
   readonly #ttl: string;
-  /** The older places in use. A place that others share counts only once a result was found there. */
+  /**
+   * The legacy key prefixes in use. One that other connections share is added only once a result was found under it.
+   */
   readonly #knownPlaces: Set<OlderPlace>;
   readonly #subscriptions = new Set<(place: OlderPlace) => void>();
 
@@ -133,7 +137,7 @@ export class RedisResultStore implements ResultStore {
       listener.heard(channel.slice(prefix.length), storedText(bytes));
     });
     const subscribeTo = (keyPrefix: string): Promise<unknown> =>
-      // If the account's rights name the channels by one pattern, it may subscribe only to exactly that pattern.
+      // If the account's ACL names the channels by one pattern, it may subscribe only to exactly that pattern.
       subscriber.psubscribe(...ids.map((pattern) => keyPrefix + pattern)).catch((error: unknown) => {
         if (!isNotPermitted(error)) throw error;
         return subscriber.psubscribe(`${keyPrefix}*`);
@@ -159,8 +163,8 @@ export class RedisResultStore implements ResultStore {
   }
 
   /**
-   * Reads results from the usual place. For tasks that have not ended there, also reads the places of Celery's older
-   * releases.
+   * Reads results under the current key prefix. For tasks that have not ended there, also reads the prefixes of older
+   * Celery releases.
    */
   async #anywhere<Found>(
     ids: readonly string[],
@@ -207,7 +211,9 @@ export class RedisResultStore implements ResultStore {
     });
   }
 
-  /** Splits a call into parts of limited size, which are sent at once. Returns the answers in the order of `all`. */
+  /**
+   * Splits a call into batches of limited size, which are sent concurrently. Returns the replies in the order of `all`.
+   */
   async #inParts<T>(all: readonly T[], call: (part: readonly T[]) => Promise<unknown>): Promise<unknown[]> {
     const calls = chunksOf(all, KEYS_A_CALL).map((part) => call(part));
     try {

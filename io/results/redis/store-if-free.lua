@@ -1,8 +1,8 @@
--- Stores and announces a result as Celery does, unless its key has one. Then it returns that, and changes nothing.
--- `one_trip_results.py` of the launcher calls it.
+-- Stores a task result and publishes it, as Celery does, unless its key already has a value. In that case it returns
+-- that value and changes nothing. `one_trip_results.py` of the Python launcher calls it.
 --
--- KEYS: the key of the result, and perhaps a second key that gets it too, without a notice.
--- ARGV: the result, and for how many seconds it is kept; 0 is for ever.
+-- KEYS: the key of the result, and optionally a second key that is also set, but not published.
+-- ARGV: the result, and its TTL in seconds (0: forever).
 
 local standing = redis.call('GET', KEYS[1])
 if standing then return standing end

@@ -1,9 +1,9 @@
--- Stores and announces results as Celery does, each only if its key still has the value that the caller has read.
--- `unique/state_copies.py` of the launcher calls it.
+-- A compare-and-set for task results: stores and publishes each one as Celery does, but only if its key still has the
+-- value that the caller read. `unique/state_copies.py` of the Python launcher calls it.
 --
 -- KEYS: the keys of the results.
--- ARGV: the seconds for which they are kept, or 0 for ever. Then for each key the SHA-1 of the value that was read, or of
--- the empty text if it had none, and the new value.
+-- ARGV: their TTL in seconds (0: forever). Then for each key the SHA-1 of the value that was read (of '' if there was
+-- none), and the new value.
 
 for at, key in ipairs(KEYS) do
   local text = ARGV[at * 2 + 1]

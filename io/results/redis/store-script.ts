@@ -1,9 +1,11 @@
+// Lua sources for Celery's result backend in Redis: storing and publishing results without ever overwriting a success,
+// and previewing results without fetching them.
 import { endNumberField } from '#core/celery/end-number.ts';
 
 /**
- * Lua source of a function `store(key, ttl, text)`: Celery's `GET; SETEX; PUBLISH` in one step, so that no other client
- * can write in between. It returns 0 if a SUCCESS is already stored. A `ttl` of 0 keeps the result for ever.
- * `put` does the same for a key that is known not to exist.
+ * Defines the Lua function `store(key, ttl, text)`: Celery's `GET; SETEX; PUBLISH`, done atomically. It returns 0 if a
+ * SUCCESS is already stored. A `ttl` of 0 keeps the result forever. `put` does the same for a key that is known not to
+ * exist.
  */
 export const storeFunction = `
 local function succeeded(key)
@@ -28,7 +30,7 @@ end
 `;
 
 /**
- * Stores results. KEYS: the results. ARGV: a JSON list of texts with the seconds to live of each key, a text for each
+ * Stores results. KEYS: the results. ARGV: a JSON list with each key's TTL in seconds as a string, the text for each
  * key, then a JSON list with the `keepsEndsFrom` of each key, or false.
  */
 export const storeScript = `${storeFunction}
@@ -46,8 +48,8 @@ return answers
 `;
 
 /**
- * Returns the length, the first 32 bytes and the end of each result, as one flat list. KEYS: the results. ARGV: the
- * length from which the end is returned, and how many bytes of it.
+ * Returns the length, the first 32 bytes and the tail of each result, as one flat list. KEYS: the results. ARGV: the
+ * minimum length for which the tail is returned, and the size of the tail.
  */
 export const glanceScript = `
 local answers = {}

@@ -1,14 +1,15 @@
+// Decodes the bytes of a Celery result in Redis into text, and decompresses them if Celery compressed them.
 import { decompressedText } from '../../compression/decompress.ts';
 
 /**
- * With `result_compression`, Celery 5.7 stores this mark, the type of compression, a zero byte, and then the compressed
- * result.
+ * With `result_compression`, Celery 5.7 stores this prefix, the type of compression, a zero byte, and then the
+ * compressed result.
  */
 const compressedMark = Buffer.from('\0celery-compressed\0', 'latin1');
 
 /**
- * The text of a stored result. Bytes that cannot be read as text are returned as Latin-1, byte for byte. If they are
- * compressed in an unknown way, only their type is returned. Callers can then report what they found.
+ * Bytes that are not text are returned as Latin-1, byte for byte. For an unknown compression only the header with its
+ * type is returned. Callers can then report what they found.
  */
 export function storedText(bytes: Buffer): string {
   if (bytes[0] !== 0 || !bytes.subarray(0, compressedMark.length).equals(compressedMark)) {

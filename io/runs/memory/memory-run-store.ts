@@ -1,3 +1,5 @@
+// An in-memory `RunStore`, which holds the state of Workflow runs by the same rules as the one in Redis. Local runs,
+// tests and the simulation use it; it can take snapshots and simulate a loss of data.
 import type { JsonText } from '#core/base/json-text.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import { advance, type AdvanceAnswer, type AdvanceRequest, type StoredRun } from '#core/workflow/state/advance.ts';
@@ -19,14 +21,11 @@ export interface MemorySnapshot {
   readonly runs: ReadonlyMap<string, StoredRun & { readonly run48: string }>;
   readonly fences: ReadonlyMap<number, number>;
   readonly registry: ReadonlyMap<string, string>;
-  /** The UIDs of ended runs, by their 48 bits. */
+  /** The UIDs of ended runs, by `run48`, the 48-bit run id. */
   readonly ended: ReadonlyMap<string, string>;
   readonly ledger: ReadonlyMap<string, number>;
 }
 
-/**
- * A run store in this process with the rules of the Redis one, for tests, the simulation and runs without a cluster.
- */
 export class MemoryRunStore implements RunStore {
   readonly #options: MemoryRunStoreOptions;
   readonly #watchers = new Set<() => void>();
@@ -141,12 +140,12 @@ export class MemoryRunStore implements RunStore {
     return this.#runs.has(uid);
   }
 
-  /** Forgets a run, like a Redis that lost its keys. The run stays in the registry. */
+  /** Deletes a run, like a Redis that lost its keys. The run stays in the registry. */
   lose(uid: string): void {
     this.#runs.delete(uid);
   }
 
-  /** Forgets the results that a run keeps, like a Redis that may evict keys. */
+  /** Deletes the results that a run retains, like a Redis that evicts keys. */
   loseResults(uid: string): void {
     const run = this.#runs.get(uid);
     if (run !== undefined) this.#runs.set(uid, { ...run, kept: new Map() });
@@ -164,8 +163,8 @@ export class MemoryRunStore implements RunStore {
   }
 
   /**
-   * Returns to a snapshot, or to an empty store: as after `FLUSHALL`, a lost tail of the data, or a fail-over to an
-   * older replica. Calls no watcher.
+   * Returns to a snapshot, or to an empty store: as after `FLUSHALL`, the loss of the latest writes, or a failover to a
+   * stale replica. Notifies no watcher.
    */
   revert(to?: MemorySnapshot): void {
     this.#runs = new Map(to?.runs);
@@ -175,12 +174,12 @@ export class MemoryRunStore implements RunStore {
     this.#ledger = new Map(to?.ledger);
   }
 
-  /** Tells all watchers that the server may have changed. */
+  /** Notifies all watchers that the server may have changed. */
   tellChanged(): void {
     for (const watcher of this.#watchers) watcher();
   }
 
-  /** The number of messages that a run holds back from a queue. */
+  /** A run's backlog count: the number of its tasks for a queue that backpressure holds. */
   held(uid: string, run48: string, queue: string): number {
     return this.#ledger.get(`${shardOf(run48)}/${queue}/${uid}`) ?? 0;
   }

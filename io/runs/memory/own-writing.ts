@@ -1,9 +1,14 @@
+// Copy-on-write for the state of runs in `MemoryRunStore`, so that each step of a large run does not copy all of its
+// slots and results.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { StoredRun, Writing } from '#core/workflow/state/advance.ts';
 import type { KeptText } from '#core/workflow/state/left-texts.ts';
 import { encodeSlot, slotBytes, withSlots, type Slot, type Slots } from '#core/workflow/state/slots.ts';
 
-/** Changes slots and texts in place if this class made them and nobody else has them. Otherwise it changes a copy. */
+/**
+ * Mutates slots and retained texts in place if this class created them and nobody else has them. Otherwise it changes a
+ * copy.
+ */
 export class OwnWriting implements Writing {
   #own = new WeakSet<object>();
 
@@ -21,13 +26,13 @@ export class OwnWriting implements Writing {
     return kept;
   }
 
-  /** Marks a run as handed out. Its slots and texts are no longer changed in place. */
+  /** Records that a run was handed out, so that its slots and texts are no longer mutated in place. */
   give({ slots, kept }: StoredRun): void {
     this.#own.delete(slots);
     this.#own.delete(kept);
   }
 
-  /** Marks all runs as handed out. */
+  /** Records that all runs were handed out. */
   giveAll(): void {
     this.#own = new WeakSet();
   }

@@ -1,3 +1,5 @@
+// Encodes one state change of a run (outcomes to record, messages to publish) as the flat argument list of the Lua
+// script in `advance-script.ts`.
 import type { AdvanceRequest, Dispatch, Expansion, Publish, Recorded } from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { slotWords, type Slot, type SlotWords } from '#core/workflow/state/slots.ts';
@@ -7,15 +9,15 @@ import { mapField } from './stored-reply.ts';
 
 export interface AdvancePlace {
   readonly addressOf: (destination: Destination) => QueueAddress;
-  /** The database of the run. */
+  /** The Redis database of the run. */
   readonly db: number;
-  /** The prefix of the keys of its shard's ledgers. */
+  /** The key prefix of the backlog counts in the run's shard. */
   readonly ledgers: string;
 }
 
 /**
- * The arguments of `advanceScript`. Neighbouring slots with the same value become one entry, and messages of one list
- * are grouped. A fan-out therefore costs the script one command, not one for each message.
+ * Adjacent slots with the same value become one entry, and messages are grouped by list. A fan-out therefore costs the
+ * script one command, not one for each message.
  */
 export function advanceArguments(request: AdvanceRequest, { db, ledgers, addressOf }: AdvancePlace): ScriptArgument[] {
   const { expansions, ledger } = request;
@@ -30,7 +32,7 @@ export function advanceArguments(request: AdvanceRequest, { db, ledgers, address
   for (const each of expansions) args.push(...expansionArguments(each));
   for (const { first, members, words } of slots) args.push(first, members.length, ...words);
   for (const stretch of records) pushRecords(args, stretch);
-  // What is pushed last to the front is taken first.
+  // Messages pushed to the front are taken in reverse order.
   for (const { messages, goesFirst } of queues) args.push(...(goesFirst ? messages.toReversed() : messages));
   return args;
 }
@@ -46,21 +48,23 @@ function headArguments({ fence, rev, cancel, publishes, newRound }: AdvanceReque
   return [...first, newRound.atTicks, Buffer.from(newRound.slots), newRound.retried];
 }
 
-/** In one stretch, either all records keep a text or none does. */
+/** Within one range, either all records retain a text or none does. */
 function pushRecords(args: ScriptArgument[], { first, members, words }: Stretch<Recorded>): void {
   args.push(first, members.length, ...words, members[0]?.keep === undefined ? '0' : '1');
   for (const { keep } of members) if (keep !== undefined) args.push(keep);
 }
 
-/** Changes of neighbouring slots to the same value. */
+/** Changes of adjacent slots to the same value. */
 interface Stretch<T> {
   readonly first: number;
-  /** The slot as numbers. With buffers among the arguments, the client would assemble a large call piece by piece. */
+  /**
+   * The slot as two numbers. With buffers among the arguments, the client would assemble a large call piece by piece.
+   */
   readonly words: SlotWords;
   readonly members: T[];
 }
 
-/** Groups changes by slot. Changes of the same slot stay in their order. */
+/** Groups changes into ranges of slots. Changes of the same slot stay in their order. */
 function stretchesOf<T extends { readonly at: number; readonly slot: Slot }>(
   changes: readonly T[],
   isAlike: (one: T, other: T) => boolean,

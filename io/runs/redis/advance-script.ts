@@ -3,18 +3,21 @@ import { withGroups } from './stored-reply.ts';
 import { storedLua, expandedLua } from './stored-lua.ts';
 
 /**
- * Advances a run: `core/workflow/state/advance.ts` in Lua, plus sending the messages. All or nothing: a script that
- * fails midway keeps what it has written, so every refusal and a check of each list come before the first write.
+ * The Lua script through which every state change of a run goes: it records task outcomes and pushes the next messages
+ * atomically, unless the caller's fence or revision is stale. It implements the rules of
+ * `core/workflow/state/advance.ts`. Redis does not roll back a script that fails midway, so all refusals and the type
+ * check of each list come before the first write.
  *
- * KEYS: head, slots, kept, outbox, fence. ARGV, as `advance-arguments.ts` writes it: fence, rev, why cancelled or `''`,
- * the home's db, `1` if anything but clean-up is published, a new round's ticks or `''`, its slots, the `retryFailed`
- * that it answers, the prefix of ledger keys; then five counts, of
- *   queues        db, list, bell, number of messages, below 0 if they go first; the outbox has the list `''`
- *   ledger        queue, held
- *   expansions    field of the head, base, count, width, groups or `''`
- *   slots         first, how many, their two words of 32 bits
- *   records       first, how many, their two words, `1` if a text of each is kept, then these texts
- * and then the messages, queue after queue.
+ * KEYS: head, slots, kept (retained results), outbox, fence.
+ * ARGV, as `advance-arguments.ts` writes it: fence, revision, the reason for a cancel or `''`, the home's db, `1` if
+ * anything but cleanup is published, a new round's ticks or `''`, its slots, the `retryFailed` that it handles, the key
+ * prefix of backlog counts. Then the sizes of five sections, and the sections:
+ * - queues: db, list, wake-up list, number of messages (negative if they go first). The outbox has the list `''`.
+ * - backlog counts: queue, number of held tasks.
+ * - expansions: field of the head, base, count, width, groups or `''`.
+ * - slots: first, count, their two 32-bit words.
+ * - records: first, count, their two words, `1` if a text of each is retained, then those texts.
+ * Last come the messages, queue by queue.
  */
 export const advanceScript = `
 local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]

@@ -1,12 +1,14 @@
 import { indexLua, storedLua } from './stored-lua.ts';
 
 /**
- * Creates a run's head and claims its 48 bits, or finds both. From then on the slots exist. If they are missing, the
- * run was lost, whatever else is left of it.
+ * The Lua script that creates the stored state of a run in Redis and claims a 48-bit run id for it, or returns the run
+ * if it exists. From then on the key `slots` exists. If it is missing, the run was lost, whatever else remains of it.
  *
- * KEYS: head, slots, kept, outbox, registry, fence, the namespace's index, references, and for each candidate the key that
- * names its ended run. ARGV: fence, uid, plan version, digest, `1` to find only, candidates for the 48 bits. Returns `Begun`,
- * isNew, head, slots, kept, outbox; or `Compacted` if the caller has to release the run's references and call again.
+ * KEYS: head, slots, kept, outbox, registry, fence, the namespace's index, references, and each candidate id's
+ * reservation by an ended run.
+ * ARGV: fence, uid, plan version, digest, `1` to only find an existing run, the candidate run ids.
+ * Returns `Begun`, isNew, head, slots, kept, outbox; or `Compacted` if the caller has to release the run's references
+ * and call again.
  */
 export const beginScript = `
 local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]

@@ -1,10 +1,12 @@
 import { ledgerLua } from './stored-lua.ts';
 
 /**
- * Ends a run. If this is repeated late, its 48 bits may belong to another run, which then keeps them. Nor does
- * a repeat renew their reservation. KEYS: head,
- * slots, kept, outbox, registry, the key that names the ended run of these 48 bits. ARGV: uid, its 48 bits, seconds
- * that its keys stay, the prefix of ledger keys.
+ * The Lua script that marks a run as ended: it leaves the registry of live runs, its backlog counts are cleared, its
+ * keys get a TTL, and its 48-bit run id is reserved for that time. A late repeat does not renew the reservation, or
+ * take the id from another run that has it by then.
+ *
+ * KEYS: head, slots, kept, outbox, registry, the reservation of the run id.
+ * ARGV: uid, run id, TTL in seconds, the key prefix of backlog counts.
  */
 export const endScript = `
 ${ledgerLua}

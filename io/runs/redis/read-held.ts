@@ -1,14 +1,16 @@
+// Reads each queue's backlog count from Redis: the tasks of Workflows that are due, but that backpressure holds in the
+// operator. Pools scale for them as for waiting messages.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 
 /**
- * How many queues one call covers: more would block other clients for too long. All calls of one reading are sent
+ * Maximum number of queues in one call: more would block other clients for too long. All calls of one read are sent
  * together.
  */
 const queuesPerCall = 200;
 
-/** Returns the number of held messages of each queue, over the 256 shards. ARGV: prefix, queues. */
+/** Returns the number of held tasks of each queue, summed over the 256 shards. ARGV: prefix, queues. */
 const ledgerScript = redisScript(`
 local held = {}
 for q = 2, #ARGV do
@@ -24,9 +26,7 @@ end
 return held
 `);
 
-/**
- * The number of messages that the engine holds back, by queue. They are recorded next to the runs, in the result store.
- */
+/** The number of held tasks by queue. The counts are stored with the runs, in the results Redis. */
 export async function readHeld(
   results: Redis,
   prefix: string,

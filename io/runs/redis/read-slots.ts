@@ -1,3 +1,5 @@
+// Read-only access to a run's state in Redis, for showing its tasks: the head, the state slots (8 bytes per task), and
+// selected results or errors.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -18,7 +20,7 @@ export interface RunPlace {
   readonly uid: string;
 }
 
-/** A run without its texts: some 8 bytes a task, however large the results are. */
+/** A run without its retained texts: about 8 bytes per task, however large the results are. */
 export interface ReadSlots extends Pick<StoredRun, 'head' | 'slots' | 'maps'> {
   readonly run48: string;
 }
@@ -28,7 +30,7 @@ const textsPerCall = 100;
 /** A script, because a full Redis refuses even a MULTI that only reads. */
 const readHeadAndSlots = redisScript(`return {redis.call('HGETALL', KEYS[1]), redis.call('GET', KEYS[2])}`);
 
-/** Reads head and slots at one moment. Undefined if the run is missing. Throws `BrokerUnavailable`. */
+/** Reads head and slots atomically. Undefined if the run is missing. Throws `BrokerUnavailable`. */
 export async function readSlots({ client, prefix, uid }: RunPlace): Promise<ReadSlots | undefined> {
   const keys = new RunKeys(prefix);
   const reading = readHeadAndSlots.runForBytes(client, [keys.head(uid), keys.slots(uid)], []);
@@ -43,7 +45,7 @@ export async function readRevision({ client, prefix, uid }: RunPlace): Promise<n
   return rev === null ? undefined : Number(rev);
 }
 
-/** The texts that the run keeps for these slots, by slot. Throws `BrokerUnavailable`. */
+/** The texts that the run retains for these slots, by slot. Throws `BrokerUnavailable`. */
 export async function readTexts(
   { client, prefix, uid }: RunPlace,
   maps: ExpandedMaps,

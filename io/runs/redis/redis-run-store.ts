@@ -1,3 +1,5 @@
+// The `RunStore` in Redis, which holds the state of Workflow runs for the engine. It calls the Lua scripts of this
+// folder, so that each change is atomic, and decodes their replies. Every failure is thrown as `RunStoreUnavailable`.
 import type { ChainableCommander, Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
@@ -45,7 +47,7 @@ export interface RedisRunStoreOptions {
   /** Names the index in which `RunRetention` finds the runs. Default: `''`. */
   readonly owner?: string;
   /**
-   * How often to check the server's identity while somebody watches it, besides after each new connection. Default
+   * How often to check the server's identity while somebody watches it, in addition to after each reconnect. Default
    * 5,000.
    */
   readonly lookEveryMs?: number;
@@ -55,7 +57,7 @@ export interface RedisRunStoreOptions {
   readonly addressOf?: AdvancePlace['addressOf'];
 }
 
-/** Stores runs in the Redis for results, under the keys of `run-keys.ts`. */
+/** Stores runs in the results Redis, under the keys of `run-keys.ts`. */
 export class RedisRunStore implements RunStore {
   readonly #client: Redis;
   readonly #keys: RunKeys;
@@ -154,7 +156,7 @@ export class RedisRunStore implements RunStore {
 
   async revisions(runs: readonly RunKey[]): Promise<readonly (number | undefined)[]> {
     const found: (number | undefined)[] = [];
-    // One call after the other, so that the server can answer other clients in between.
+    // Sequentially, so that the server can serve other clients in between.
     for (const asked of chunksOf(runs, revisionsPerCall)) {
       const keys = asked.flatMap(({ uid }) => [this.#keys.head(uid), this.#keys.slots(uid)]);
       const [text] = await this.#run(scripts.revisions, keys, []);
@@ -189,12 +191,12 @@ export class RedisRunStore implements RunStore {
     return watchServer(this.#client, { lookEveryMs: this.#lookEveryMs, onChanged });
   }
 
-  /** Replies come as bytes, because slots are no text. */
+  /** Replies come as bytes, because slots are binary. */
   #run(script: RedisScript, keys: readonly string[], args: readonly ScriptArgument[]): Promise<unknown[]> {
     return guarded(() => script.runForBytes(this.#client, keys, args)) as Promise<unknown[]>;
   }
 
-  /** Decodes a run from a script's reply, and reads the failures that the reply left out. */
+  /** Decodes a run from a script's reply, and fetches the failures that the reply left out. */
   async #whole(run: RunKey, reply: readonly unknown[]): Promise<StoredRun | undefined> {
     const stored = decodeStored(reply);
     const left = stored === undefined ? [] : leftFailures(stored);
@@ -214,7 +216,7 @@ export class RedisRunStore implements RunStore {
   }
 }
 
-/** Sends a pipeline. It reports the errors of its commands in the replies, and the first one is thrown. */
+/** Sends a pipeline, and throws the first error among its replies. */
 async function perform(pipeline: ChainableCommander): Promise<readonly unknown[]> {
   const replies = (await guarded(() => pipeline.exec())) ?? [];
   const failed = replies.find(([error]) => error !== null);

@@ -1,3 +1,5 @@
+// Encodes the complete state of a run as the arguments of the Lua script in `restore-script.ts`, which writes the run
+// back after Redis has lost data.
 import type { RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import { isInnerMap } from '#core/workflow/state/expanded-map.ts';
 import { keptField } from '#core/workflow/state/kept-field.ts';
@@ -5,7 +7,6 @@ import type { RunKey } from '../run-store.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
 import { groupsField, mapField, withGroups } from './stored-reply.ts';
 
-/** The arguments of `restoreScript`. */
 export function restoreArguments(
   run: RunKey,
   { fence, head, slots, kept, maps, ledger, outbox }: RestoreRequest,
@@ -31,7 +32,7 @@ function headFieldsOf(
   { head, maps, ledger }: Pick<RestoreRequest, 'head' | 'maps' | 'ledger'>,
 ): ScriptArgument[] {
   const grouped = [...maps].flatMap(([map, { groups }]) => (groups === undefined ? [] : [groupsField(map), groups]));
-  // A restored run is live, so it keeps results again.
+  // A restored run is live, so it retains results again.
   const { isFinal: _, ...fields } = head;
   const headFields: ScriptArgument[] = Object.entries({
     ...fields,

@@ -1,10 +1,13 @@
 import { indexLua, ledgerLua, storedLua } from './stored-lua.ts';
 
 /**
- * Writes a whole run back: `core/workflow/recovery/restore.ts` in Lua. KEYS: head, slots, kept, outbox, fence,
- * registry, the namespace's index. ARGV: fence, rev, uid, its 48 bits, slots, the prefix of ledger keys; then five counts: of the arguments
- * for head, kept, outbox and ledger, and of the fields of kept that stay as they are; then all of these. The head names
- * the same queues as the ledger.
+ * The Lua script that writes a whole run back after Redis has lost data. It never overwrites the same or a newer
+ * revision, and implements the rules of `core/workflow/recovery/restore.ts`.
+ *
+ * KEYS: head, slots, kept, outbox, fence, registry, the namespace's index.
+ * ARGV: fence, revision, uid, 48-bit run id, slots, the key prefix of backlog counts. Then the sizes of five sections,
+ * and the sections: head, kept, outbox, backlog counts, and the fields of kept that stay unchanged. The head names the
+ * same queues as the backlog counts.
  */
 export const restoreScript = `
 local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]

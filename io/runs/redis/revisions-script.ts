@@ -1,6 +1,7 @@
 /**
- * Returns the revisions of many runs as one text, separated by spaces: to decode an answer with many parts would cost
- * the client more than the question. `-` if the head or the slots are missing. KEYS: head and slots of each run.
+ * The Lua script that reads the revisions of many runs, by which the operator detects that Redis has lost data. It
+ * returns one text, separated by spaces, because a reply with many elements is costly for the client to decode. `-`
+ * means that the head or the slots are missing. KEYS: head and slots of each run.
  */
 export const revisionsScript = `
 local revisions = {}

@@ -1,15 +1,17 @@
+// Lua fragments that the scripts of the run store share: returning a whole run, mapping state slots to the fields of
+// retained results, adding a run to its namespace's index, and clearing its backlog counts.
 import { afterlifeSeconds } from '../run-keys.ts';
 
 /**
- * The longest kept text that a reply contains, and the most bytes of all these texts. Of other texts only the length is
+ * Maximum size of one retained text in a reply, and of all of them together. For other texts only the length is
  * returned.
  */
 const givenBytes = 256 * 1024;
 const givenTogetherBytes = 2 * 1024 * 1024;
 
 /**
- * Lua source that returns a whole run, as `stored-reply.ts` reads it. For kept texts that are too long, alone or
- * together, it returns the length. Needs the locals `head`, `slots`, `kept` and `outbox`.
+ * Defines `stored()`, which returns a whole run in the form that `stored-reply.ts` decodes. For retained texts that are
+ * too long, alone or together, it returns the length. Needs the locals `head`, `slots`, `kept` and `outbox`.
  */
 export const storedLua = `
 local function texts()
@@ -41,11 +43,13 @@ local function stored()
 end`;
 
 /**
- * Lua source of `core/workflow/state/expanded-map.ts`. `fieldOf(at)` returns the field under which the text of a slot
- * is kept. `slotOf(step, member)` returns the slot. The head is read only once, at the first call, so a map that
- * expands later is missed. In a run without maps it is not read at all. Needs the locals `head` and `expanded`: the
- * head's field `maps`. That is `1` after an outermost map has begun. Inner maps make the head long, so in a run with
- * these the field then gets a list of the outermost maps, and later calls read nothing else.
+ * `core/workflow/state/expanded-map.ts` in Lua. `fieldOf(at)` returns the field under which the text of a slot is
+ * retained. `slotOf(step, member)` returns the slot. The head is read only once, at the first call, so a map that
+ * expands later is missed. In a run without maps it is not read at all.
+ *
+ * Needs the locals `head` and `expanded`, the head's field `maps`. That is `1` once an outermost map has been expanded.
+ * Inner maps make the head long, so in a run with these the field then caches a list of the outermost maps, and later
+ * calls read nothing else.
  */
 export const expandedLua = `
 local function outermostMaps()
@@ -86,14 +90,14 @@ local function slotOf(step, member)
   return step
 end`;
 
-/** Lua source that enters a run in the index of its namespace. The garbage collector renews the expiry. */
+/** Adds a run to the index of its namespace. The garbage collector renews the expiry. */
 export const indexLua = `
 local function enterIndex(index, uid)
   redis.call('HSET', index, uid, '')
   redis.call('EXPIRE', index, ${afterlifeSeconds})
 end`;
 
-/** Lua source that removes a run from every ledger that its head names. */
+/** Deletes a run's backlog count for every queue that its head names. */
 export const ledgerLua = `
 local function leaveLedger(head, ledgers, uid)
   for _, field in ipairs(redis.call('HKEYS', head)) do

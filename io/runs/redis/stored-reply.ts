@@ -1,3 +1,5 @@
+// Decodes a run's stored state from the reply of a Lua script, and defines the names of the fields that describe
+// expanded maps in the run's head (a Redis hash).
 import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Cancelled, StoredRun } from '#core/workflow/state/advance.ts';
@@ -39,7 +41,7 @@ export function decodeStored(reply: readonly unknown[]): StoredRun | undefined {
   };
 }
 
-/** The run's 48 bits, as its head stores them. */
+/** The 48-bit run id, as the head stores it. */
 export function decodeRun48(head: unknown): string {
   return pairs(head).get('run48') ?? '';
 }
@@ -60,25 +62,27 @@ function ledgerOf(fields: ReadonlyMap<string, string>): ReadonlyMap<string, numb
   return new Map(named.map(([name, held]) => [name.slice(2), Number(held)]));
 }
 
-/** The field of the head for the map in this slot. Inner maps may be thousands, so the scripts never look at theirs. */
+/**
+ * The head's field for the map in this slot. There may be thousands of inner maps, so the scripts never parse theirs.
+ */
 export function mapField(slot: number, isInner: boolean): string {
   return `${isInner ? 'n' : 'm'}:${slot}`;
 }
 
-/** The field of the head for the groups of the map in this slot. */
+/** The head's field for the item groups of the map in this slot. */
 export function groupsField(slot: number): string {
   return `g:${slot}`;
 }
 
 /**
- * Stands behind the `planVersion` in the head of a run that has groups. Releases that would give its members other items
- * do not know that version, and leave the run alone.
+ * Appended to `planVersion` in the head of a run that has item groups. Older releases would give its members other
+ * items; they do not know this version, and so leave the run alone.
  */
 export const withGroups = '.1';
 
 /**
- * The slots of failures whose texts the reply left out. These are short, and the operator that takes the run up shows
- * them.
+ * The slots of failures whose texts the reply left out. These are short, and the operator that resumes the run needs
+ * them for its status.
  */
 export function leftFailures({ kept, slots }: StoredRun): readonly number[] {
   return [...kept].flatMap(([at, text]) =>

@@ -1,19 +1,21 @@
+// Detects that the Redis server behind a client has restarted or failed over, so that the engine checks its runs for
+// lost data.
 import type { Redis } from 'ioredis';
 
 /** How often to check the server's identity. Behind a proxy the server may change while the connection stays. */
 const LOOK_EVERY_MS = 5_000;
 
 export interface WatchServerOptions {
-  /** Besides the check after each new connection. Default 5,000. */
+  /** The interval between checks, in addition to the one after each reconnect. Default 5,000. */
   readonly lookEveryMs?: number | undefined;
   readonly onChanged: () => void;
 }
 
 /**
- * Calls `onChanged` when the client may talk to another server, or to the same one with other data. `run_id` changes
- * with each start of a server. `master_replid` changes with each start of a master, when a replica is promoted, and
- * when it has to copy another server (Redis 7, `INFO`). Both are checked after every new connection and at intervals.
- * Returns a function that ends this.
+ * Calls `onChanged` when the client may be talking to another server, or to the same one with other data. `run_id`
+ * changes with each start of a server. `master_replid` changes with each start of a master, when a replica is promoted,
+ * and when it has to resynchronize from another server (Redis 7, `INFO`). Both are checked after every reconnect and at
+ * intervals. Returns a function that stops watching.
  */
 export function watchServer(client: Redis, { lookEveryMs, onChanged }: WatchServerOptions): () => void {
   let known: string | undefined;
@@ -45,7 +47,7 @@ export function watchServer(client: Redis, { lookEveryMs, onChanged }: WatchServ
   };
 }
 
-/** Undefined while the server does not answer. */
+/** Undefined while the server does not reply. */
 async function identityOf(client: Redis): Promise<string | undefined> {
   try {
     const [server, replication] = await Promise.all([client.info('server'), client.info('replication')]);

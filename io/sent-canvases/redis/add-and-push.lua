@@ -1,6 +1,8 @@
--- Adds the record of one canvas and pushes its first messages, for a Python client whose broker is the Redis of the results.
+-- Starts a worker-driven run in one round trip: adds the canvas's record, and pushes its first task messages if that
+-- succeeds. For a Python client whose broker is also the results Redis.
 --
--- KEYS: the list of each message. ARGV: the messages, and then the arguments of `add.lua`. Returns what that returns.
+-- KEYS: the queue list of each message. ARGV: the messages, and then the arguments of `add.lua`. Returns what that
+-- returns.
 local function addRecords(ARGV)
 --include add.lua
 end

@@ -1,12 +1,13 @@
--- Adds the records of canvases, before their first messages are sent. Clients of both runtimes and the operator call it.
--- A repeated call changes nothing. `records.lua` has the keys.
+-- Adds the records of worker-driven runs (small canvases whose workers send each next step), before their first
+-- messages are sent. The Python and TypeScript clients and the operator call it. It is idempotent. `records.lua`
+-- describes the keys.
 --
--- ARGV: the connection's `resultKeyPrefix`; the beginning of the indexes; the TaskQueue whose rule a client follows, or ''
--- for the operator; the beginning of the keys of results. Then follow eight values for each canvas: its name, its UID, the
+-- ARGV: the connection's `resultKeyPrefix`; the key prefix of the indexes; the TaskQueue under whose rule a client
+-- sends, or '' for the operator; the key prefix of results. Then eight values for each canvas: its name, its UID, the
 -- number of its steps, `meta`, `message`, `owed` or '', `backlog` or '', and a JSON list of the ids that may have the
 -- result of an earlier run, or ''.
--- Returns for each `Added`; `Taken` if another run has or had the name; or `Refused` if the rule has ended or the records
--- have used up their memory.
+-- Returns for each `Added`; `Taken` if another run has or had the name; or `Refused` if the rule was withdrawn or the
+-- records have used up their memory budget.
 --include records.lua
 
 local prefix, index, ruleOf, results = unpack(ARGV, 1, 4)
@@ -15,7 +16,7 @@ local isOpen = ruleOf == '' or redis.call('SISMEMBER', index .. 'direct', ruleOf
 local free = MAX_RECORD_BYTES - tonumber(redis.call('HGET', index .. 'counts', 'bytes') or 0)
 local now = nowMs()
 
--- A state that is no end stays: the app may have written it for the task that is about to run.
+-- A state that is not final stays: the app may have written it for the task that is about to run.
 local function deleteEndedResults(ids)
   for _, id in ipairs(cjson.decode(ids)) do
     local status = string.match(redis.call('GETRANGE', results .. id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
@@ -53,7 +54,7 @@ for at = 5, #ARGV, 8 do verdicts[#verdicts + 1] = add(unpack(ARGV, at, at + 7)) 
 if #entries > 0 then
   redis.call('ZADD', index .. 'driven', unpack(entries))
   redis.call('HINCRBY', index .. 'counts', 'bytes', bytes)
-  -- The first records make the indexes, and the operator renews them from then on.
+  -- The first records create the indexes, and the operator renews their expiry from then on.
   if redis.call('HINCRBY', index .. 'counts', 'total', total) == total then
     for _, name in ipairs({'records', 'driven', 'counts', 'backlog'}) do renew(index .. name) end
   end

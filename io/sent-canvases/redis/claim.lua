@@ -1,8 +1,10 @@
--- Decides for each step that has ended whether its worker continues the canvas (`core/sent-canvases/step-claim.ts`). The
--- workers of both runtimes call it before they send anything and before they store the result. A repeated call changes nothing.
+-- Records the outcome of finished steps of worker-driven runs, and decides for each whether its worker may continue the
+-- canvas (`core/sent-canvases/step-claim.ts`). It may not after a duplicate delivery, or once the operator has taken
+-- the run over. Python and TypeScript workers call it before they send anything and before they store the result. It is
+-- idempotent.
 --
--- ARGV[1] is the connection's `resultKeyPrefix`. Then follow five values for each claim: the UID of the run, the index of
--- the step, its outcome, the key of the result under its encoded id, and '1' for a member of a chord or else ''.
+-- ARGV[1] is the connection's `resultKeyPrefix`. Then five values for each claim: the UID of the run, the index of the
+-- step, its outcome, the key of the result under its encoded id, and '1' for a member of a chord or else ''.
 -- Returns a `ClaimVerdict` for each.
 --include records.lua
 --include ../../redis/bounded-writes.lua
@@ -10,7 +12,8 @@
 local prefix, verdicts, doneByIndex, hasFlagged = ARGV[1], {}, {}, {}
 local now
 
--- A worker stores the result after it has sent what follows. Without one, the worker of the first claim may have died.
+-- A worker stores the result after it has sent the next steps. If there is none, the worker of the first claim may have
+-- died.
 local function hasStoredEnd(resultKey)
   local status = string.match(redis.call('GETRANGE', resultKey, 0, 63), '^{%s*"status":%s*"([^"]*)"')
   return status == 'SUCCESS' or status == 'FAILURE'
@@ -25,7 +28,8 @@ local function decide(uid, step, outcome, resultKey, isChordMember)
   local key = recordKey(prefix, run48Of(uid))
   local index, name, total, done, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'done', 'owner', step))
   if owner == 'Operator' then
-    -- The takeover takes the result of a claimed failure as proof that its errbacks were sent, so they must be sent first.
+    -- The takeover treats the stored result of a claimed failure as proof that its errbacks were sent, so they must be
+    -- sent first.
     local owesErrbacks = outcome == 'Failed' and string.match(earlier or '', '^%S+') == outcome and not hasStoredEnd(resultKey)
     return owesErrbacks and 'Granted' or 'TakenOver'
   end
@@ -37,7 +41,7 @@ local function decide(uid, step, outcome, resultKey, isChordMember)
     local isStored = hasStoredEnd(resultKey)
     if string.match(earlier, '^%S+') == outcome then return (isChordMember or not isStored) and 'Granted' or 'Duplicate' end
     if isStored then return 'Duplicate' end
-    -- The first execution may have continued, and this one has ended in another way.
+    -- The first execution may have continued the canvas, and this one has a different outcome.
     redis.call('HSET', key, 'owner', 'Operator')
     flag(index, name)
     return 'TakenOver'

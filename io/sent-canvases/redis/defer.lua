@@ -1,5 +1,7 @@
--- Puts a live run into the backlog. ARGV: the connection's `resultKeyPrefix`, the beginning of the indexes, the name, and
--- its member in the backlog.
+-- Puts a live worker-driven run into the backlog of runs that wait for capacity in the engine, unless it is there
+-- already.
+-- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, the run's name, and its member in the
+-- backlog.
 --include records.lua
 --include ../../redis/bounded-writes.lua
 local prefix, index, name, member = unpack(ARGV)

@@ -1,6 +1,9 @@
--- Marks runs as finished, and drops the oldest finished ones: `finish` in `record-store.ts`.
--- ARGV: the connection's `resultKeyPrefix`; the beginning of the indexes; the beginning of the keys of results; how many
--- finished runs are kept; how many names are remembered; and the `FinishedRun`s as JSON. Returns the names of those that were live.
+-- Marks worker-driven runs as finished once the audit has seen all their steps succeed, deletes their surplus results,
+-- and trims the oldest finished records. It implements `finish` in `record-store.ts`.
+--
+-- ARGV: the connection's `resultKeyPrefix`; the key prefix of the indexes; the key prefix of results; how many finished
+-- runs to keep; how many recent names to remember; and the `FinishedRun`s as JSON. Returns the names of those that were
+-- live.
 --include records.lua
 --include unlist.lua
 --include ../../redis/reserve.lua
@@ -31,14 +34,15 @@ if #finished > 0 then
   if redis.call('EXISTS', index .. 'bytes') == 0 then renew(index .. 'taken') end
 end
 
--- Beyond the bound the oldest go, and so do those behind them that have expired.
+-- Delete the oldest records beyond the limit, and the expired ones that follow them.
 local surplus, dropped = redis.call('ZCARD', index .. 'finished') - tonumber(maxFinished), {}
 for at, name in ipairs(redis.call('ZRANGE', index .. 'finished', 0, math.min(math.max(surplus, 0) + 100, 2000))) do
   if at > surplus and redis.call('EXISTS', recordKey(prefix, redis.call('HGET', index .. 'records', name) or '')) == 1 then break end
   dropped[at] = name
 end
 removeRecords(prefix, index, dropped)
--- In a full Redis the others make room too, unless they are owed a Workflow. A tombstone still stops a redelivered step.
+-- If Redis is full, delete the other finished records too, unless they were promised a Workflow. A tombstone still
+-- stops a redelivered step.
 if isFull then
   local early = {}
   for _, name in ipairs(redis.call('ZRANGE', index .. 'finished', -2000, -1)) do

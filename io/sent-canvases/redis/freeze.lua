@@ -1,5 +1,7 @@
--- Refuses all further claims of a run: `freeze` in `record-store.ts`. ARGV: the connection's `resultKeyPrefix`, the
--- beginning of the indexes, the name, and the text to keep. Returns the record and the kept text, or nothing.
+-- Begins the takeover of a worker-driven run: makes the operator its owner, so that all further step claims are
+-- refused. It implements `freeze` in `record-store.ts`.
+-- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, the run's name, and the spec to pin. Returns
+-- the record and the pinned spec, or nothing.
 --include records.lua
 --include read-record.lua
 --include ../../redis/reserve.lua

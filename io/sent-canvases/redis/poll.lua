@@ -1,6 +1,10 @@
--- One reading of the audit: `Poll` in `record-store.ts`. ARGV: the connection's `resultKeyPrefix`, the beginning of the
--- indexes, and the `PollRequest` as JSON with both batch sizes. Returns the time, whether more runs ask for attention, the
--- three counts, the records, the first members of the backlog, and a list of owed names for each TaskQueue.
+-- One poll of the operator's audit of worker-driven runs (`Poll` in `record-store.ts`): reads the records that workers
+-- have flagged, the hinted ones and a page of a scan, whose expiry it renews.
+--
+-- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, and the `PollRequest` as JSON with both
+-- batch sizes.
+-- Returns the time, whether more runs are flagged, the three counts, the records, the first members of the backlog, and
+-- for each TaskQueue the names of runs that were promised a Workflow.
 --include records.lua
 --include read-record.lua
 --include unlist.lua
@@ -9,7 +13,7 @@ local prefix, index, request = ARGV[1], ARGV[2], cjson.decode(ARGV[3])
 local records, isRead, backlog, owed = {}, {}, {}, {}
 local live = redis.call('ZCARD', index .. 'driven')
 if live == 0 then
-  -- Records that have expired leave their numbers behind.
+  -- Expired records leave stale counts behind.
   if redis.call('EXISTS', index .. 'counts') == 1 then redis.call('DEL', index .. 'counts', index .. 'attention', index .. 'backlog') end
   return {nowMs(), 0, 0, '0', '0', records, backlog, owed}
 end

@@ -1,4 +1,5 @@
--- Reads a record, by its name or its 48 bits, as lines of one text (`record-text.ts`). Returns nil if there is none.
+-- A helper that other scripts include: reads the record of one worker-driven run, by its name or run id, and formats it
+-- as the lines that `record-text.ts` parses. Returns nil if there is none.
 local function readRecord(prefix, index, run, withMessage)
   local run48 = #run == 12 and run or redis.call('HGET', index .. 'records', run)
   if not run48 then return nil end

@@ -1,5 +1,6 @@
--- Reads records. ARGV: the connection's `resultKeyPrefix`, the beginning of the indexes, '1' to read the messages too, then
--- names or 48 bits. Returns a text for each, which is empty where there is none.
+-- Reads the records of worker-driven runs. ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, '1'
+-- to include the canvas messages, then names or run ids. Returns a text for each, which is empty where there is no
+-- record.
 --include records.lua
 --include read-record.lua
 local texts = {}

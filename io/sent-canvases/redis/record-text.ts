@@ -1,11 +1,12 @@
-// The texts in which the scripts exchange records and members of the backlog.
+// Parses the records of worker-driven runs as the Lua scripts return them, and encodes and parses the members of the
+// backlog, a Redis sorted set of the runs that wait for the engine.
 import type { RecordedClaim, RecordMeta, RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { StepOutcome } from '#core/sent-canvases/step-claim.ts';
 import type { BacklogEntry } from '../record-store.ts';
 
 const LINES_BEFORE_MESSAGE = 6;
 
-/** Reads the lines of `read-record.lua`. Undefined for an empty or damaged text: any client may have written it. */
+/** Parses the lines of `read-record.lua`. Undefined for an empty or corrupt text: any client may have written it. */
 export function parseRecord(text: string | undefined): RunRecord | undefined {
   if (text === undefined || text === '') return undefined;
   const lines = text.split('\n');

@@ -1,4 +1,6 @@
-// A sender's side of the records of worker-driven runs. The operator and the TypeScript client use it.
+// The sender's access to the Redis records of worker-driven runs (small canvases whose workers send each next step):
+// adding a record before the first messages are sent, removing it, and submitting requests such as a cancel. The
+// operator and the TypeScript client use it.
 import type { Redis } from 'ioredis';
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
@@ -13,13 +15,16 @@ import type { AddVerdict, NewRecord } from '../record-store.ts';
 import { backlogMember } from './record-text.ts';
 
 const addFromClient = redisScript(addRecordsLua);
-/** The operator's canvases are in Redis already, and leave their queue once they have a record. */
+/**
+ * The operator may use the memory reserve: its canvases are in Redis already, and leave their queue once they have a
+ * record.
+ */
 const addFromQueue = redisScript(withReserve(addRecordsLua, 'ARGV[2]', ADMISSION_SHARE));
 const requestOfRecord = redisScript(requestOfRecordLua);
 const removeRecords = redisScript(removeRecordsLua);
 
 export interface RecordLocation {
-  /** The Redis of the results. */
+  /** The results Redis. */
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`. */
   readonly prefix: string;
@@ -35,7 +40,7 @@ export class RecordWriter {
   readonly #chords: RedisChordCounter;
   readonly #adds: JoinedCalls<AddVerdict[], readonly string[]>;
 
-  /** `ruleOf`: the TaskQueue whose rule a client follows. Empty for the operator. */
+  /** `ruleOf`: the TaskQueue under whose rule a client sends directly. Empty for the operator. */
   constructor(place: RecordLocation, ruleOf: string) {
     const { client, prefix, indexPrefix } = place;
     const start = [prefix, indexPrefix, ruleOf, resultKeysOf(prefix)];
@@ -47,7 +52,7 @@ export class RecordWriter {
     );
   }
 
-  /** Records that are added at the same moment share one call. */
+  /** Records that are added in the same tick share one script call. */
   async add({ name, meta, message, isOwed, backlog, reusedIds = [], chords }: NewRecord): Promise<AddVerdict> {
     const { answer, at } = this.#adds.add([
       name,

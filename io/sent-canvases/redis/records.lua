@@ -1,23 +1,26 @@
--- The keys of worker-driven runs, in the Redis of the results.
+-- Included by every script for worker-driven runs (small canvases whose workers send each next step). It describes
+-- their keys in the results Redis, and defines shared helpers.
 --
--- `<prefix>arp:canvas:<run48>` is the record of one run, a hash. It expires unless an operator keeps visiting it:
---   index, name, at  what the keys of its indexes begin with, its name, and when it was sent
---   meta, message    `RecordMeta` as JSON, and the `arpeggio.run` message of the canvas
---   total, done      how many steps it has, and how many have succeeded
---   <step>           the claim of that step: its outcome and the time
---   owner            `Operator` or `Finished`. It is the only field that stays when the engine has the run
---   cancelled        present once a user has asked for that
---   pin              the spec that it gets in the engine, from the first try of its takeover on
---   owed, backlog    its TaskQueue if it is owed a Workflow, and its member in `backlog`
--- The indexes of a connection share their beginning with the keys of its runs without an object:
---   records          a hash: name → run48
---   driven, finished sorted sets of names, by when the run was sent, and by when it was found to have succeeded
---   attention        a set: the names of runs that have ended, or that the engine has to continue
---   backlog          a sorted set in text order, of runs that wait for capacity in the engine: queue, due time and name
---   owed:<queue>     a sorted set of the live runs that are owed a Workflow, by when they were sent
---   counts           a hash: the `bytes`, `total` and `done` of all live runs
---   shows-results    the operator's setting `showResults`
---   direct           a set: the TaskQueues whose clients may add records
+-- `<prefix>arp:canvas:<run48>` is the record of one run, a hash. It expires unless an operator's audit keeps renewing
+-- it:
+-- - index, name, at: the key prefix of its indexes, its name, and when it was sent.
+-- - meta, message: `RecordMeta` as JSON, and the `arpeggio.run` message of the canvas.
+-- - total, done: how many steps it has, and how many have succeeded.
+-- - <step>: the claim of that step, with its outcome and time.
+-- - owner: `Operator` or `Finished`. It is the only field that stays after a takeover.
+-- - cancelled: present once a user has requested a cancel.
+-- - pin: the spec that it gets in the engine, fixed at the first try of its takeover.
+-- - owed, backlog: its TaskQueue if it was promised a Workflow, and its member in `backlog`.
+--
+-- The indexes of a connection have the same key prefix as its CanvasRun store:
+-- - records: a hash, name → run48.
+-- - driven, finished: sorted sets of names, by when the run was sent, and by when it was found to have succeeded.
+-- - attention: a set of the names of runs that have ended, or that the engine has to continue.
+-- - backlog: a lexically sorted set of runs that wait for capacity in the engine: queue, due time and name.
+-- - owed:<queue>: a sorted set of the live runs that were promised a Workflow, by when they were sent.
+-- - counts: a hash with the `bytes`, `total` and `done` of all live runs.
+-- - shows-results: the operator's setting `showResults`.
+-- - direct: a set of the TaskQueues whose clients may add records.
 
 local function run48Of(uid) return string.sub(uid, 1, 8) .. string.sub(uid, 10, 13) end
 local function recordKey(prefix, run48) return prefix .. 'CANVAS_RECORD_KEY' .. run48 end

@@ -1,4 +1,5 @@
-// Keeps the records of a connection's worker-driven runs in the Redis of the results. `records.lua` has the keys.
+// The Redis implementation of `RecordStore`: the records of one connection's worker-driven runs (small canvases whose
+// workers send each next step), which the operator polls, finishes or takes over. `records.lua` describes the keys.
 import type { Redis } from 'ioredis';
 import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
@@ -101,7 +102,7 @@ export class RedisRecordStore implements RecordStore {
     const records: RunRecord[] = [];
     for (const text of texts) {
       const record = parseRecord(text);
-      // Nothing can be done for a damaged record. Without it the canvas goes on as it would in Celery.
+      // A corrupt record cannot be used. Once it is deleted, the canvas continues as it would in Celery.
       if (record === undefined) await this.remove(text.slice(0, text.indexOf('\n')));
       else records.push(record);
     }
@@ -130,7 +131,7 @@ export class RedisRecordStore implements RecordStore {
     return (await this.#run(scripts.finish, args)) as string[];
   }
 
-  /** Clients find the rule in the Redis of the traffic rules, and `add.lua` checks it in that of the results. */
+  /** Clients read the rule from the Redis of the traffic rules, and `add.lua` checks it in the results Redis. */
   async setRule(...[{ name, queueName }, stored]: Parameters<RecordStore['setRule']>): Promise<void> {
     const { client, prefix, indexPrefix } = this.#place;
     const [rules, key] = [this.#rules.client, new BrokerKeys(this.#rules.prefix).directRule(queueName)];

@@ -1,4 +1,5 @@
-// Claims the ends of steps for a TypeScript worker.
+// Lets a TypeScript worker claim the end of a step in a worker-driven run, by calling `claim.lua`. Only a worker whose
+// claim is granted sends the next steps of the canvas.
 import type { Redis } from 'ioredis';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
@@ -15,7 +16,7 @@ export class RedisStepClaims implements StepClaims {
   readonly #resultKeys: string;
   readonly #claims: JoinedCalls<ClaimVerdict[], readonly string[]>;
 
-  /** `client` is the Redis of the results, and `prefix` the connection's `resultKeyPrefix`. */
+  /** `client` is the results Redis, and `prefix` the connection's `resultKeyPrefix`. */
   constructor(client: Redis, prefix: string) {
     this.#resultKeys = resultKeysOf(prefix);
     this.#claims = new JoinedCalls(
@@ -23,7 +24,7 @@ export class RedisStepClaims implements StepClaims {
     );
   }
 
-  /** Steps that end at the same moment share one call. */
+  /** Steps that end in the same tick share one script call. */
   async claim({ uid, stepId, outcome, isChordMember }: StepClaim): Promise<ClaimVerdict> {
     const step = String(decodeTaskId(stepId)?.step);
     const { answer, at } = this.#claims.add([uid, step, outcome, this.#resultKeys + stepId, isChordMember ? '1' : '']);

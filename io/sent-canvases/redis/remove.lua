@@ -1,5 +1,6 @@
--- Deletes records. A sender calls it when the first message could not be sent, so that the audit does not start the canvas.
--- ARGV: the connection's `resultKeyPrefix`, the beginning of the indexes, then names.
+-- Deletes the records of worker-driven runs. A sender calls it when the first message could not be sent, so that the
+-- operator's audit does not start the canvas.
+-- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, then the names.
 --include records.lua
 --include unlist.lua
 removeRecords(ARGV[1], ARGV[2], {unpack(ARGV, 3)})

@@ -1,6 +1,8 @@
--- Leaves a user's request for the operator, as `objectless/redis/ask.lua` does for other runs. A cancel stops the workers at
--- once, also while no operator runs. ARGV: the connection's `resultKeyPrefix`, the beginning of the indexes, the name, and
--- the request. Returns 0 if there is no such record.
+-- Queues a user's request about a worker-driven run (promote, cancel or retry it) for the operator, as
+-- `io/objectless/redis/ask.lua` does for CanvasRuns. A cancel stops workers from continuing the canvas immediately,
+-- even while no operator runs.
+-- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, the run's name, and the request. Returns 0
+-- if there is no such record.
 --include records.lua
 --include ../../redis/bounded-writes.lua
 local prefix, index, name, request = unpack(ARGV)

@@ -1,9 +1,12 @@
+-- Helpers that other scripts include to remove worker-driven runs from their indexes and counts, and to delete their
+-- records. `records.lua` describes the keys.
+--
 -- Calls a command with a key and all values, unless there are none.
 local function callWithAll(command, key, values)
   return #values > 0 and redis.call(command, key, unpack(values)) or {}
 end
 
--- The runs of these names that have a record, each as `{name, key}`.
+-- Returns `{name, key}` for each of these names that has a record.
 local function recordsNamed(prefix, index, names)
   local runs = {}
   for at, run48 in ipairs(callWithAll('HMGET', index .. 'records', names)) do
@@ -12,7 +15,8 @@ local function recordsNamed(prefix, index, names)
   return runs
 end
 
--- Takes runs out of the indexes of live runs. Returns those that were live, with the TaskQueue that has `owed` them a Workflow.
+-- Removes runs from the indexes of live runs. Returns those that were live, with the TaskQueue that promised them a
+-- Workflow in `owed`.
 local function unlist(index, runs)
   local live, names, counts = {}, {}, {bytes = 0, total = 0, done = 0}
   for at, run in ipairs(runs) do

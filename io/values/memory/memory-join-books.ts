@@ -1,9 +1,10 @@
+// An in-memory `JoinBooks` for local runs and tests: adds up the result sizes of a join's members, and reads retained
+// results from the in-memory run store.
 import type { JsonText } from '#core/base/json-text.ts';
 import { slotOfField } from '#core/workflow/state/kept-field.ts';
 import type { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import type { JoinBooks } from '../join-books.ts';
 
-/** The books of joins within one process. */
 export class MemoryJoinBooks implements JoinBooks {
   readonly #runs: Pick<MemoryRunStore, 'read'>;
   readonly #counts = new Map<string, number>();

@@ -1,11 +1,11 @@
+// An in-memory `ValueStore`, which holds task results that are too large for Redis. For local runs and tests.
 import { pathOf, type ValuePlace, type ValueStore } from '../value-store.ts';
 
-/** A value store within one process. */
 export class MemoryValueStore implements ValueStore {
   readonly url = 'memory://values';
   readonly #objects: Map<string, Buffer>;
 
-  /** `objects`: the stored values by their paths, for callers that want to read them or to lose some. */
+  /** `objects`: the stored values by path, for callers that want to read them or to simulate their loss. */
   constructor(objects: Map<string, Buffer> = new Map()) {
     this.#objects = objects;
   }

@@ -1,3 +1,5 @@
+// The `JoinBooks` in Redis: lets workers add up the result sizes of a join's members (such as a chord's header), and
+// read the results that a run retains.
 import type { Redis } from 'ioredis';
 import type { JsonText } from '#core/base/json-text.ts';
 import { countJoinedLua } from '#io/brokers/lua-scripts.ts';
@@ -5,7 +7,7 @@ import { RunKeys } from '#io/runs/run-keys.ts';
 import { withReserve } from '../../redis/full-redis.ts';
 import type { JoinBooks } from '../join-books.ts';
 
-/** A hash below the prefix of the results. */
+/** The key of a run's join counts, a hash under the result prefix. */
 export function joinCountsKey(run: string): string {
   return `arp:j:${run}`;
 }

@@ -1,26 +1,28 @@
+// An index in Redis of the runs that have large values (results in S3 or on a volume), by which the operator finds the
+// values to delete. The operator cannot mount volumes, so deletion requests and volume errors also pass through here.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { writeBounded, writeWithReserve } from '../../redis/full-redis.ts';
 import { pathOf, ValueStoreFailure, type ValuePlace, type ValueStore } from '../value-store.ts';
 
-/** Two sets below the prefix of the results: the runs that may have values, and those that workers are to clear. */
+/** Two sets under the result prefix: the runs that may have values, and those whose values workers are to delete. */
 export const valueRunsKey = 'arp:values';
 export const leftValuesKey = `${valueRunsKey}:left`;
-/** What a worker last found wrong with the volume. Only workers mount it, so the operator learns it here. */
+/** The last error that a worker had with the volume. Only workers mount it, so the operator reads the error here. */
 export const volumeTroubleKey = `${valueRunsKey}:trouble`;
 /** Longer than the longest pause between two tries to store a value. */
 export const volumeTroubleMs = 90_000;
 
-/** Values that the operator has left to workers to delete. */
+/** The operator's request that workers delete the values of a run. */
 export interface LeftValues {
   readonly run: string;
-  /** Another one each time, so that a worker that has deleted them cannot take back a later request. */
+  /** Unique to each request, so that a worker that completes an earlier one cannot remove a later one. */
   readonly request: string;
 }
 
 /**
- * The runs that may have objects in the value store. Workers enter a run before they store its first value, so that the
- * operator finds what it has to delete without a look at the store.
+ * The runs that may have objects in the value store. Workers register a run before they store its first value, so that
+ * the operator finds what it has to delete without listing the store.
  */
 export class ValueBooks {
   readonly #redis: Redis;
@@ -67,7 +69,7 @@ export class ValueBooks {
     await this.#redis.srem(this.#leftKey, `${run} ${request}`);
   }
 
-  /** Notes why a value could not be put on the volume. Without a text: one could. */
+  /** Records why a value could not be written to the volume. Without a text, clears the error. */
   async noteTrouble(text?: string): Promise<void> {
     if (text === undefined) await this.#redis.del(this.#troubleKey);
     else await this.#redis.set(this.#troubleKey, text, 'PX', volumeTroubleMs);
@@ -78,7 +80,7 @@ export class ValueBooks {
   }
 }
 
-/** A value store that keeps such books. */
+/** Wraps a value store, and keeps the index up to date. */
 export class BookedValueStore implements ValueStore {
   readonly #store: ValueStore;
   readonly #books: ValueBooks;
@@ -93,10 +95,11 @@ export class BookedValueStore implements ValueStore {
   }
 
   async put(place: ValuePlace, content: Buffer): Promise<void> {
-    pathOf(place); // Throws before anything else if the place is none.
+    pathOf(place); // Throws before any write if the location is invalid.
     await this.#enter(place.run);
     await this.#store.put(place, content);
-    // A large value takes seconds. If the Workflow was deleted meanwhile, the operator has removed the run from the books.
+    // Storing a large value takes seconds. If the Workflow was deleted meanwhile, the operator has removed the run from
+    // the index.
     await this.#enter(place.run);
   }
 
@@ -104,7 +107,7 @@ export class BookedValueStore implements ValueStore {
     return this.#store.get(place);
   }
 
-  /** Removes the objects first: after a failure, the run is still in the books. */
+  /** Removes the objects first, so that after a failure the run is still in the index. */
   async removeRun(run: string): Promise<void> {
     await this.#store.removeRun(run);
     await this.#books.remove(run);

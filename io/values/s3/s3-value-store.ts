@@ -1,3 +1,5 @@
+// The `ValueStore` on S3 and compatible object stores: a minimal client that writes, reads and deletes task results
+// that are too large for Redis. Each run has a folder, and objects are named by their SHA-256.
 import { createHash } from 'node:crypto';
 import { Agent as HttpAgent, request as requestHttp, type IncomingMessage, type RequestOptions } from 'node:http';
 import { Agent as HttpsAgent, request as requestHttps } from 'node:https';
@@ -16,23 +18,23 @@ import { trusting } from '../../trusted-authorities.ts';
 import { pathOf, ValueStoreFailure, type ValuePlace, type ValueStore } from '../value-store.ts';
 import { TemporaryKeys, type Keys } from './temporary-keys.ts';
 
-/** A server that sends nothing for so long is away. */
+/** A server that sends nothing for this long counts as unreachable. */
 const SILENT_MS = 30_000;
-/** What S3 lists in one answer. */
+/** The most keys that S3 lists in one response. */
 const MOST_LISTED = 1_000;
-/** A long list has an object for each member, and one request after the other would take hours. */
+/** A long list has an object for each member, and deleting them sequentially would take hours. */
 const DELETED_AT_ONCE = 16;
 const THROTTLED_STATUSES: readonly number[] = [429, 503];
 const emptyDigest = createHash('sha256').digest('hex');
 
 export interface S3ValueStoreOptions {
   readonly address: ObjectStoreAddress;
-  /** PEM of a certificate authority that is trusted beside the public ones. */
+  /** PEM of a CA to trust in addition to the public ones. */
   readonly ca?: string | undefined;
   readonly guard?: Guard;
-  /** The account as it is now, if it may have changed since the address was read. */
+  /** Returns the current credentials, if they may have changed since the address was read. */
   readonly accountNow?: () => ObjectStoreAccount | undefined;
-  /** For an address with `isByIdentity`. Default: this pod has none. */
+  /** Supplies credentials for an address with `isByIdentity`. Default: this pod has no identity. */
   readonly identity?: Pick<TemporaryKeys, 'now'>;
 }
 
@@ -44,7 +46,7 @@ interface Answer {
 interface Page {
   /** The names of objects, with the prefix of the store. */
   readonly names: readonly string[];
-  /** What asks for the next page. Undefined for the last one. */
+  /** The continuation token. Undefined for the last page. */
   readonly next: string | undefined;
 }
 
@@ -58,7 +60,7 @@ interface Ask {
   readonly bodyDigest?: string;
 }
 
-/** Large values in a bucket of S3, or of another server that speaks its protocol. */
+/** Stores large values in one bucket. */
 export class S3ValueStore implements ValueStore {
   readonly url: string;
   readonly #options: S3ValueStoreOptions;
@@ -76,7 +78,10 @@ export class S3ValueStore implements ValueStore {
     this.#agent = address.tls ? new HttpsAgent({ ...settings, ...trusting(ca) }) : new HttpAgent(settings);
   }
 
-  /** Cloud Storage and R2 allow one write a second to a name. A name is its content's digest, so one is enough. */
+  /**
+   * Cloud Storage and R2 allow one write a second to a name. A name is its content's digest, so a throttled write
+   * succeeds if the object exists.
+   */
   async put(place: ValuePlace, content: Buffer): Promise<void> {
     const path = this.#pathOf(pathOf(place));
     const answer = await this.#ask({ method: 'PUT', path, body: content, bodyDigest: place.digest });
@@ -84,7 +89,7 @@ export class S3ValueStore implements ValueStore {
     if (!THROTTLED_STATUSES.includes(answer.status) || !(await this.#exists(path))) throw this.#refusal(answer);
   }
 
-  /** False also if the store does not say. */
+  /** Also false if the request fails. */
   async #exists(path: string): Promise<boolean> {
     const answer = await this.#ask({ method: 'HEAD', path }).catch(() => undefined);
     return answer?.status === 200;
@@ -97,7 +102,7 @@ export class S3ValueStore implements ValueStore {
     throw this.#refusal(answer);
   }
 
-  /** It needs only the right to list, which is all that the operator may have. */
+  /** Uses only the permission to list, which may be all that the operator has. */
   async has(place: ValuePlace): Promise<boolean> {
     const { names, next } = await this.#list(pathOf(place), undefined);
     return names.length > 0 || next !== undefined;
@@ -180,7 +185,7 @@ export class S3ValueStore implements ValueStore {
   }
 }
 
-/** No name is looked up for an address, so it is checked here. */
+/** An IP address needs no DNS lookup, where the guard normally checks it, so it is checked here. */
 function refuseSpecial(host: string, { isRefused = isSpecialAddress }: Guard = {}): void {
   if (isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} leads to ${host}`);
 }

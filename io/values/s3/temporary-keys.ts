@@ -1,3 +1,5 @@
+// Fetches temporary AWS credentials for a pod's identity, from STS with a web identity token or from a container
+// credentials endpoint, so that the S3 value store needs no static keys.
 import { readFile } from 'node:fs/promises';
 import { noIdentity, renewKeysBeforeMs, wayOutOfIssuer, type IdentitySource } from '#core/connection/pod-identity.ts';
 import type { ObjectStoreAccount } from '#core/connection/value-address.ts';
@@ -14,7 +16,7 @@ interface Expiring extends Keys {
   readonly expiresAtMs: number;
 }
 
-/** The short-lived keys of a pod's identity. They are fetched when they are first needed, and again before they expire. */
+/** Fetches the credentials when they are first needed, and refreshes them before they expire. */
 export class TemporaryKeys {
   readonly #source: IdentitySource | undefined;
   #known: Expiring | undefined;
@@ -24,7 +26,7 @@ export class TemporaryKeys {
     this.#source = source;
   }
 
-  /** Throws `ValueStoreFailure`. */
+  /** Returns valid credentials. Throws `ValueStoreFailure`. */
   async now(): Promise<Keys> {
     if (this.#known !== undefined && this.#known.expiresAtMs - Date.now() > renewKeysBeforeMs) return this.#known;
     this.#fetching ??= this.#renew().finally(() => (this.#fetching = undefined));
@@ -36,7 +38,7 @@ export class TemporaryKeys {
     try {
       return (this.#known = await fetchKeys(this.#source));
     } catch (error) {
-      // The old keys outlast a short failure of their issuer.
+      // Credentials that are still valid bridge a short outage of their issuer.
       if (this.#known !== undefined && this.#known.expiresAtMs > Date.now()) return this.#known;
       const why = `${URL.parse(this.#source.url)?.host ?? this.#source.url} gave no keys for this pod's identity`;
       const said = firstErrorText(error instanceof TypeError ? (error.cause ?? error) : error);

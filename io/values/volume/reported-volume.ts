@@ -3,14 +3,15 @@ import type { ValueBooks } from '../redis/value-books.ts';
 import type { ValueStore } from '../value-store.ts';
 
 /**
- * A volume that tells the operator when a value cannot be put on it. Only the worker that reported a trouble takes it
- * back: a small value of another worker may still fit.
+ * Wraps the volume that stores large values, and reports failed writes to the operator through Redis, since only
+ * workers mount the volume. Only the worker that reported an error clears it: another worker's small value may still
+ * fit.
  */
 export function reportedVolume(volume: ValueStore, books: Pick<ValueBooks, 'noteTrouble'>): ValueStore {
   let hasReported = false;
   const note = async (text?: string): Promise<void> => {
     hasReported = text !== undefined;
-    // The note expires, and the task must not fail for it.
+    // The report expires by itself, and failing to write it must not fail the task.
     await books.noteTrouble(text).catch(() => undefined);
   };
   return {

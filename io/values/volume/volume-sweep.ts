@@ -1,3 +1,5 @@
+// A background loop in each worker that deletes large values that are no longer needed from the shared volume. The
+// operator does not mount the volume, so it leaves deletion requests in Redis.
 import type { Timers } from '#core/base/timers.ts';
 import type { ValueBooks } from '../redis/value-books.ts';
 import type { ValueStore } from '../value-store.ts';
@@ -11,10 +13,7 @@ export interface VolumeSweepPorts {
   readonly warn: (error: string) => void;
 }
 
-/**
- * Deletes the values that the operator has left to workers, because it does not mount their volumes. Several workers may
- * delete the same. The returned function ends it.
- */
+/** Starts the loop. Several workers may delete the same values, which is harmless. The returned function stops it. */
 export function sweepVolume(ports: VolumeSweepPorts): () => void {
   let [isClosed, stop] = [false, (): void => undefined];
   const look = async (): Promise<void> => {

@@ -1,3 +1,5 @@
+// The `ValueStore` on a PersistentVolume that all workers mount: task results that are too large for Redis become
+// files, with one folder per run.
 import { randomUUID } from 'node:crypto';
 import { access, chmod, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -10,7 +12,6 @@ export interface VolumeValueStoreOptions {
   readonly mountPath: string;
 }
 
-/** Large values as files of a volume that all workers mount. */
 export class VolumeValueStore implements ValueStore {
   readonly url: string;
   readonly #options: VolumeValueStoreOptions;
@@ -20,7 +21,7 @@ export class VolumeValueStore implements ValueStore {
     this.#options = options;
   }
 
-  /** A value gets its name only when it is whole. */
+  /** Writes a temporary file and renames it, so that readers never see a partial value. */
   async put(place: ValuePlace, content: Buffer): Promise<void> {
     const path = this.#pathOf(pathOf(place));
     const unfinished = `${path}.${randomUUID()}`;
@@ -56,7 +57,10 @@ export class VolumeValueStore implements ValueStore {
     });
   }
 
-  /** Each pool may have a user of its own, and all of them store and delete values. */
+  /**
+   * Creates the folders writable for all: each pool may run as a different user, and all of them store and delete
+   * values.
+   */
   async #makeFolders(run: string): Promise<void> {
     const { address, mountPath } = this.#options;
     let path = mountPath;
@@ -68,7 +72,7 @@ export class VolumeValueStore implements ValueStore {
         if (codeOf(error) !== 'EEXIST') throw error;
         continue;
       }
-      // A share of SMB, such as Azure Files, refuses this. There, the rights are the same in all folders.
+      // An SMB share, such as Azure Files, refuses this. There, the permissions are the same in all folders.
       await chmod(path, 0o777).catch(() => undefined);
     }
   }

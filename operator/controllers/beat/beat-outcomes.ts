@@ -1,3 +1,5 @@
+// Tracks whether the tasks that a pool's Celery beat sends succeed or fail, so that `status.beat` can show the entries
+// that keep failing.
 import {
   entryRunsOf,
   mayBePushedOut,
@@ -13,12 +15,12 @@ import type { BeatEntry, BeatStatus } from '#core/resources/beat-status.ts';
 import { searchRing } from '#io/attempts/find-attempts.ts';
 import type { KeptAttempts } from '#io/attempts/kept-attempts.ts';
 
-/** An attempt is in the record so long after its end at the latest, unless something is wrong. */
+/** Maximum normal delay between the end of an attempt and its appearance in the aggregated attempt data. */
 const foldedWithinMs = 30_000;
 
 /**
- * Follows how the tasks of one beat end. It reads what the record of attempts keeps anyway, and only for runs whose end
- * it has not seen, so workers do nothing for it.
+ * The outcomes of the tasks of one beat. It reads attempt data that is stored anyway, and only for runs whose outcome
+ * is still unknown, so it adds no work for workers.
  */
 export class BeatOutcomes {
   readonly #showsErrors: boolean;
@@ -30,7 +32,7 @@ export class BeatOutcomes {
     this.#runs = new Map(shown?.entries.map((entry) => [entry.name, entryRunsOf(entry)]));
   }
 
-  /** Throws `BrokerUnavailable`. The runs are then still waited for. */
+  /** Looks up the outcomes of the pending runs. Throws `BrokerUnavailable`, in which case they stay pending. */
   async look(entries: readonly BeatEntry[], kept: KeptAttempts, nowMs: number): Promise<void> {
     const runs = new Map(entries.map((entry) => [entry.name, withLatestRun(this.#runs.get(entry.name), entry)]));
     this.#runs = runs;
@@ -49,7 +51,10 @@ export class BeatOutcomes {
     return entries.map((entry) => ({ ...entry, ...defined({ failing: this.#runs.get(entry.name)?.failing }) }));
   }
 
-  /** No success pushes a failure out of this ring. Each look reads only what is new in it. */
+  /**
+   * Searches the ring buffer of unsuccessful attempts, from which a success never evicts a failure. Each search reads
+   * only the new entries.
+   */
   async #search(runs: readonly OpenRun[], kept: KeptAttempts, nowMs: number): Promise<readonly EndedAttempt[]> {
     if (runs.length === 0) return [];
     const ids = new Set(runs.map(({ id }) => id));

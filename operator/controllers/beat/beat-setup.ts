@@ -1,3 +1,4 @@
+// Creates the controller that runs Celery beat for WorkerPools, and connects the watches that trigger it.
 import { defined } from '#core/base/defined.ts';
 import { beatLabel, beatSelector } from '#core/resources/worker-labels.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -8,7 +9,7 @@ import type { Deployment, Pod } from '../../observed/observed-objects.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { BeatController } from './beat.ts';
 
-/** The controller of `celery.beat`. It watches the Deployments and pods of beats by itself, since no other reads them. */
+/** The controller has its own watches on the Deployments and pods of beats, because no other controller reads them. */
 export function createBeatController(deps: ControllerDeps): ControllerSetup {
   const { client, config, log, timers, reflectors, term } = deps;
   const base = { client, log, namespaces: config.watchNamespaces, ...defined({ timers }) };

@@ -1,3 +1,5 @@
+// The controller for `spec.celery.beat` of WorkerPools. It applies a Deployment with one Celery beat pod, polls the
+// beat's state in Redis, and reports that in the pool's status.
 import { defined } from '#core/base/defined.ts';
 import { fail, type Result } from '#core/base/result.ts';
 import { beatEntriesOf, beatStatusOf, type BeatReading, type BeatStatus } from '#core/resources/beat-status.ts';
@@ -25,14 +27,14 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { DeploymentApplier } from '../worker-pool/deployment-applier.ts';
 import { BeatOutcomes } from './beat-outcomes.ts';
 
-/** Nothing reports that a beat has sent a task, so Redis is read so often. */
+/** How often Redis is polled. There is no notification when a beat has sent a task. */
 const lookMs = 5_000;
-/** A long schedule is read less often. */
+/** The poll interval is at least this long for each entry, so a long schedule is read less often. */
 const lookMsForEachEntry = 5;
-/** The pause while no pod sends yet, or the watches have not begun. */
+/** The poll interval while no pod sends yet, or the watches have not synced. */
 const soonMs = 1_000;
 
-/** The objects of all beats, in groups by the key of their pool. */
+/** The Deployments and pods of all beats, indexed by the key of their pool. */
 export interface BeatObjects {
   readonly deployments: Reflector<Deployment>;
   readonly pods: Reflector<Pod>;
@@ -72,7 +74,10 @@ export class BeatController implements Controller {
     return facts.problem?.reason === 'Deleting' ? undefined : this.#report(key, facts);
   }
 
-  /** Undefined while the connection is being opened, which does not show whether anything is wrong. */
+  /**
+   * Applies the Deployment and reads the beat's state. Returns undefined while the connection is being opened, because
+   * it is not yet known whether anything is wrong.
+   */
   async #keep(pool: WorkerPool, app: string): Promise<BeatFacts | undefined> {
     const { reflectors, connections, config } = this.#deps;
     const { namespace, name } = pool.metadata;
@@ -115,7 +120,7 @@ export class BeatController implements Controller {
     return beatStatusOf(followed.outcomes.withFailing(entries));
   }
 
-  /** While the connection is not ready, a pod that exists is left alone, and none is made. */
+  /** While the connection is not ready, an existing pod is left alone and no new one is created. */
   async #apply(
     pool: WorkerPool,
     { ref, queueNames }: PoolQueues,
@@ -143,7 +148,7 @@ export class BeatController implements Controller {
   }
 
   async #report(key: string, facts: BeatFacts): Promise<Requeue | undefined> {
-    // The controller of the workers may have written since this pass began.
+    // The WorkerPool controller may have written status since this reconcile began.
     const pool = this.#deps.reflectors.workerPools.get(key);
     if (pool === undefined) return undefined;
     const { metadata, status = {} } = pool;
@@ -151,7 +156,7 @@ export class BeatController implements Controller {
     const verdict = judgeBeatSending(facts);
     const judgedAt = { generation: metadata.generation, now: secondsTime(this.#deps.nowMs()) };
     const beat = facts.beat ?? status.beat;
-    // The other controller puts its conditions first, too, so neither changes the order.
+    // The WorkerPool controller also puts its own conditions first, so the two never reorder each other's.
     const conditions = [...others, ...buildConditions(own, [verdict], judgedAt)];
     const later = await this.#writer.write(pool, { ...status, conditions, beat });
     const isStarting = verdict.reason === 'BeatStarting';
@@ -159,7 +164,10 @@ export class BeatController implements Controller {
     return later ?? { requeueAfterMs: usualMs };
   }
 
-  /** The operator may not delete Deployments. That of a former beat stays without pods, and goes with its pool. */
+  /**
+   * Scales the Deployment of a removed beat to zero, because the operator has no permission to delete Deployments. It
+   * is garbage-collected with its pool.
+   */
   async #end(key: string, pool: WorkerPool | undefined): Promise<Requeue | undefined> {
     this.#appliers.delete(key);
     this.#followed.delete(key);
@@ -190,7 +198,7 @@ function conditionsOf({ conditions = [] }: WorkerPoolStatus) {
   };
 }
 
-/** The pool's condition Ready says what is wrong with the connection. */
+/** Ignores errors, because the pool's `Ready` condition reports problems with the connection. */
 async function read(state: ConnectionState | undefined, app: string): Promise<BeatReading | undefined> {
   return state?.state === 'Ready' ? state.connection.broker.readBeat(app).catch(() => undefined) : undefined;
 }

@@ -1,18 +1,21 @@
+// Before a sent canvas can start, the operator must learn from a Celery worker how the app routes its tasks. If no
+// worker has answered, this module chooses the pool that starts a pod for that purpose, and decides when to stop
+// waiting.
 import { durationText } from '#core/base/duration-text.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { StuckPool } from '../../conditions/pool-stuck.ts';
 import { canHavePods } from '../../observed/crews.ts';
 import { patienceMs } from './task-options.ts';
 
-/** A pod may need a new node and a large image. */
+/** How long to wait for a ready pod, which may need a new node and a large image. */
 export const startWithinMs = 600_000;
 
-/** A canvas that waits asks every few seconds. After this long without a question, none waits any more. */
+/** A waiting canvas calls `next` every few seconds. After this time without a call, no canvas is waiting any more. */
 const abandonedMs = 60_000;
-/** Pools that could not be asked get another chance after this time. */
+/** How long until pools that could not be queried are tried again. */
 export const askAgainMs = 3_600_000;
 
-/** A pool whose app has not said how it routes its tasks. */
+/** A pool whose app has not reported how it routes its tasks. */
 export interface SilentPool {
   readonly pool: WorkerPool;
   readonly app: string;
@@ -21,9 +24,9 @@ export interface SilentPool {
 }
 
 export type Inquiry =
-  /** Canvases wait for a pod of this pool. `isNew`: they did not before. */
+  /** Canvases wait for a pod of this pool. `isNew` is true if the wait has just begun. */
   | { readonly waitsFor: WorkerPool; readonly isNew: boolean }
-  /** Canvases go on. One clause for each pool says why it cannot be asked. */
+  /** Canvases stop waiting. One clause for each pool says why it cannot be queried. */
   | { readonly failures: readonly string[] };
 
 interface Begun {
@@ -31,15 +34,17 @@ interface Begun {
   readySinceMs?: number | undefined;
 }
 
-/** Chooses the pool that is asked next: one at a time, the cheapest first, and each for a limited time. */
+/** Chooses the next pool to query: one at a time, the cheapest first, and each for a limited time. */
 export class AppInquiries {
-  /** By pool and app. */
+  /** The probes that have been started, by pool and app. */
   readonly #begun = new Map<string, Begun>();
-  /** From this time on, all pools are asked anew. */
+  /** When the recorded probes expire, so that all pools are tried again. */
   #forgetAtMs = Infinity;
   #hasGivenUp = false;
 
-  /** `silent`: all such pools of the connection. */
+  /**
+   * Returns the pool to wait for, or why none can be queried. `unreported` has all unreported pools of the connection.
+   */
   next(silent: readonly SilentPool[], nowMs: number): Inquiry {
     if (nowMs >= this.#forgetAtMs) this.#begun.clear();
     const inquiry = this.#choose(silent, nowMs);
@@ -77,7 +82,7 @@ function costOf({ pool, hasReadyPod, stuck }: SilentPool): number {
   return (pool.spec.accelerator === undefined ? 1 : 2) + (stuck?.condition === 'PodsSchedulable' ? 2 : 0);
 }
 
-/** A pod without a node is no obstacle, because an autoscaler may be adding one. */
+/** An unschedulable pod is no obstacle, because a cluster autoscaler may be adding a node. */
 function obstacleOf({ pool, stuck, hasReadyPod }: SilentPool): string | undefined {
   if (hasReadyPod) return undefined;
   if (!canHavePods(pool)) return 'may have no pod';

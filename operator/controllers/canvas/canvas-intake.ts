@@ -1,3 +1,6 @@
+// Takes batches of canvases that Celery clients have sent out of a canvas queue, as far as the queue's limits allow,
+// and records which limit keeps the rest waiting. A full queue still admits child canvases, which tasks of its own runs
+// have sent and may be waiting for. The controller in `canvas-queue.ts` calls it.
 import type { CanvasBound } from '#core/resources/takes-canvases-reasons.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { MOST_CANVASES, type WaitingMessage } from '#io/brokers/canvas-broker.ts';
@@ -12,12 +15,12 @@ import { roomOf, type Loads, type Room } from './canvas-room.ts';
 import { InnerCanvases } from './inner-canvases.ts';
 import { takeCanvases, type Taken } from './take-canvas.ts';
 
-/** How many Workflow objects of a queue are made at once. */
+/** Maximum number of Workflow objects that one queue creates concurrently. */
 const objectsAtOnce = 8;
 const lookAgainMs = 250;
-/** Canvases that come in quick succession are taken together, which costs much less for each. */
+/** The delay that collects canvases arriving in quick succession into one batch, which costs much less for each. */
 const gatherMs = 20;
-/** A canvas for which the engine has no room is read again after this long, because it may have left its queue. */
+/** How long until a canvas that the engine had no capacity for is read again. It may have left its queue by then. */
 const blockedForMs = 5_000;
 
 interface Pass {
@@ -26,7 +29,7 @@ interface Pass {
   readonly inner: InnerCanvases;
 }
 
-/** Takes from each queue for canvases what it has room for, and says which bound holds back the rest. */
+/** Admits the waiting canvases of all canvas queues, one batch in each call of `pass`. */
 export class CanvasIntake {
   readonly #deps: ControllerDeps;
   readonly #loads: CanvasLoads;
@@ -57,7 +60,7 @@ export class CanvasIntake {
     }
   }
 
-  /** Call it when no canvases are taken from a queue any more. */
+  /** Drops the state of a queue from which canvases are no longer taken. */
   forget(key: string): void {
     this.#inner.get(key)?.close();
     for (const each of [this.#inner, this.#bounds, this.#blockedUntilMs]) each.delete(key);
@@ -103,7 +106,7 @@ export class CanvasIntake {
     return this.#lookAgain(pass);
   }
 
-  /** The runs that hold the room of a full queue may wait for canvases that stand anywhere in it. */
+  /** Admits child canvases from anywhere in a full queue, because the runs that fill it may be waiting for them. */
   async #takeInner(pass: Pass, room: Room): Promise<Requeue | undefined> {
     const { queue, inner } = pass;
     const found = await inner.next(queue, mostAtOnce(queue, room));
@@ -132,8 +135,8 @@ export class CanvasIntake {
   }
 
   /**
-   * A queue is looked at when its depth changes. If the last reading still counts the messages that were taken since, a new
-   * message in their place is no change.
+   * Polls while the queue's last known depth is not zero. A queue is normally reconciled when its depth changes, but if
+   * the last reading still counts messages that have been taken since, a new message may leave the depth unchanged.
    */
   #lookAgain({ queue, inner }: Pass): Requeue | undefined {
     const reading = this.#deps.depths.get({ namespace: queue.metadata.namespace, name: queue.spec.connection });
@@ -142,7 +145,10 @@ export class CanvasIntake {
   }
 }
 
-/** The sender of a lone canvas may wait for its end and then send the next, which must not wait for company. */
+/**
+ * The delay before the next batch. There is none after a single canvas, whose sender may wait for its result before
+ * sending the next, and none after a full batch.
+ */
 function restAfter(taken: number): number {
   return taken === 1 || taken === MOST_CANVASES ? 0 : gatherMs;
 }
@@ -151,7 +157,7 @@ function mostAtOnce(queue: TaskQueue, room: Room): number {
   return Math.min(room.runs, makesObjects(queue, room) ? objectsAtOnce : MOST_CANVASES);
 }
 
-/** A backlog that moves up by a few places at a time is still held back. */
+/** Whether a limit should still be reported. A backlog that advances by only a few runs at a time is still limited. */
 function isTight(bound: CanvasBound | undefined, { runs, engineRuns }: Room): boolean {
   if (bound === 'MaxRunning') return runs <= MOST_CANVASES;
   return bound !== 'WorkflowsForbidden' && engineRuns <= MOST_CANVASES;

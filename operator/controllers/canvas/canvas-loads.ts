@@ -1,3 +1,5 @@
+// Counts the live runs of each canvas queue, both Workflows and CanvasRuns, so that intake can apply the queue's
+// limits. The cost of counting one run does not grow with the number of others.
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -11,11 +13,11 @@ import { largeBytesOf, sentCanvasOf } from './canvas-workflow.ts';
 import { deleteSurplus } from './delete-surplus.ts';
 import { KnownWorkflows } from './known-workflows.ts';
 
-/** Counts the runs of each queue for canvases. The cost for one run does not grow with the number of others. */
+/** The run counts of all canvas queues. */
 export class CanvasLoads {
   readonly workflows: KnownWorkflows;
   readonly #deps: ControllerDeps;
-  /** By the key of the TaskQueue. Objects are counted again after one of them has changed. */
+  /** Cached counts of Workflow objects, by the key of the TaskQueue. They are recounted after one of them changes. */
   readonly #ofObjects = new Map<string, Promise<Load>>();
   readonly #ofObjectless = new Map<string, Load>();
   readonly #deleting = new Map<string, 'Once' | 'Again'>();
@@ -25,7 +27,7 @@ export class CanvasLoads {
     this.workflows = new KnownWorkflows(deps.reflectors.workflows);
   }
 
-  /** Also has the queue's surplus of ended Workflows deleted. */
+  /** Returns the queue's counts. A recount also starts deleting the finished Workflows beyond `maxFinished`. */
   async of(queue: TaskQueue): Promise<Loads> {
     const key = keyOf(queue);
     const counting = this.#ofObjects.get(key) ?? this.#countObjects(queue);
@@ -38,12 +40,12 @@ export class CanvasLoads {
     return { objects, objectless, owesRecords: this.#deps.objectless.owesRecords(queue) };
   }
 
-  /** Call it when a TaskQueue or one of its Workflow objects has changed. */
+  /** Invalidates the cached count. Call it when a TaskQueue or one of its Workflow objects has changed. */
   recount(key: string): void {
     this.#ofObjects.delete(key);
   }
 
-  /** Takes in the change of a run without an object. */
+  /** Updates the counts for a change of a CanvasRun. */
   note({ object, previous }: Change<ObjectlessRun>): void {
     if (previous !== undefined) this.#count(previous, -1);
     if (object !== undefined) this.#count(object, 1);
@@ -73,7 +75,10 @@ export class CanvasLoads {
     return { ...noLoad(), running, live: live.length, unadmitted, largeBytes };
   }
 
-  /** Canvases do not wait for it. Each deletion has the queue counted again, and with that its surplus. */
+  /**
+   * Runs in the background, so that canvases do not wait for it. Each deletion triggers a recount, which calls it
+   * again.
+   */
   async #deleteSurplus(queue: TaskQueue, isOwn: (workflow: Workflow) => boolean): Promise<void> {
     const [key, { reflectors, log, term }] = [keyOf(queue), this.#deps];
     const isBusy = this.#deleting.has(key);
@@ -89,7 +94,7 @@ export class CanvasLoads {
   }
 }
 
-/** The key of the TaskQueue in which the canvas of a Workflow came. */
+/** The key of the TaskQueue through which the canvas of a Workflow was sent. */
 export function queueKeyOf(workflow: Workflow | undefined): string | undefined {
   const canvas = workflow && sentCanvasOf(workflow);
   return canvas && `${workflow.metadata.namespace}/${canvas.queue}`;

@@ -1,3 +1,5 @@
+// Opens and caches, for each connection, the broker client, result store and helpers that the controllers of sent
+// canvases use.
 import type { CanvasBroker } from '#io/brokers/canvas-broker.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { ConnectionRegistry } from '../../connections/connection-registry.ts';
@@ -6,7 +8,7 @@ import { AppInquiries } from './app-inquiries.ts';
 import { CanvasReader } from './canvas-reader.ts';
 import { TaskOptions } from './task-options.ts';
 
-/** What the controllers of canvases use of a connection. */
+/** The parts of a connection that the controllers of sent canvases use. */
 export interface CanvasPorts {
   readonly connection: OpenConnection;
   readonly canvases: CanvasBroker;
@@ -27,7 +29,7 @@ export class CanvasPortsRegistry {
     this.#connections = connections;
   }
 
-  /** Undefined while the connection does not work. */
+  /** Returns undefined while the connection is not ready. */
   get(ref: ConnectionRef): CanvasPorts | undefined {
     const state = this.#connections.get(ref);
     if (state.state !== 'Ready') return undefined;
@@ -36,7 +38,7 @@ export class CanvasPortsRegistry {
     return ports;
   }
 
-  /** Call it when the state of a connection has changed. */
+  /** Closes the ports of connections that are no longer ready. Call it when the state of a connection has changed. */
   closeUnused(): void {
     const ready = this.#connections.listReady();
     for (const [connection, { canvases }] of this.#open) {

@@ -1,3 +1,5 @@
+// The controller for canvas queues: TaskQueues with `spec.canvases`, whose messages are whole canvases sent by Celery
+// clients. It turns each message into a run through `CanvasIntake`, and keeps the rule for direct sending up to date.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -14,12 +16,12 @@ import { CanvasLoads, isUnadmitted, queueKeyOf } from './canvas-loads.ts';
 import { CanvasPortsRegistry } from './canvas-ports.ts';
 import { roomOf } from './canvas-room.ts';
 
-/** Makes a run of each message in the TaskQueues whose messages are canvases. */
+/** Creates the controller and the subscriptions that trigger it. */
 export function createCanvasQueueController(deps: ControllerDeps): ControllerSetup {
   const { reflectors, connections, objectless } = deps;
   const ports = new CanvasPortsRegistry(connections, deps.ports.resultsOn);
   const loads = new CanvasLoads(deps);
-  /** The keys of the queues that had no room when they were last looked at. */
+  /** The keys of the queues that had reached a limit when they were last reconciled. */
   const full = new Set<string>();
   const stops: (() => void)[] = [];
   let running: RunningController | undefined;
@@ -66,7 +68,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
   };
 }
 
-/** A queue is looked at when it, its depth or its connection changes, and when a run of it makes room for another. */
+/** A queue is reconciled when its spec, depth or connection changes, and when one of its runs frees capacity. */
 function wakes(
   { reflectors, connections, depths, objectless, share }: ControllerDeps,
   running: RunningController,
@@ -119,7 +121,7 @@ function wakes(
   ];
 }
 
-/** A first ready pod may know tasks that no worker has declared yet. */
+/** Summarizes what a pool's workers support. The first ready pod may know tasks that no worker has declared yet. */
 function supportOf(pool: WorkerPool | undefined): string {
   const { observedGeneration, continuesCanvases, readyReplicas = 0 } = pool?.status ?? {};
   return [pool?.metadata.generation, observedGeneration, continuesCanvases, readyReplicas > 0].join();

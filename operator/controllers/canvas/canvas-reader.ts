@@ -1,23 +1,30 @@
+// Parses the messages of canvas queues. A long message can take seconds, so it is parsed in a worker thread with a
+// memory limit (`canvas-thread.ts`) and does not block the operator's event loop.
 import { createHash } from 'node:crypto';
 import { Worker } from 'node:worker_threads';
 import { messageId } from '#io/brokers/message-text.ts';
 import { judgeOversized, readShortCanvas, type CanvasFacts, type CanvasReading } from './read-canvas.ts';
 
-/** The program of the thread lies beside this file, both in the sources and in the bundle. */
+/** The thread's script is next to this file, both in the sources and in the bundle. */
 const threadUrl = new URL(
   import.meta.url.endsWith('.ts') ? './canvas-thread.ts' : './canvas-thread.mjs',
   import.meta.url,
 );
 
-/** The operator may have 1 GiB by default. The stack is as deep as that of the main thread, which plans the canvas. */
+/**
+ * The operator's default memory limit is 1 GiB. The stack is as deep as that of the main thread, which plans the
+ * canvas.
+ */
 const resourceLimits = { maxOldGenerationSizeMb: 448, maxYoungGenerationSizeMb: 24, stackSizeMb: 1 };
 
-/** Resolves when no thread reads. One reads at a time, whatever its connection, so that their memory does not add up. */
+/** Resolves when no thread is running. Only one runs at a time across all connections, to limit peak memory. */
 let idle: Promise<unknown> = Promise.resolve();
 
-/** Reads the messages of queues for canvases. A long one takes seconds, so a thread reads it and the operator goes on. */
+/** Parses short messages directly, and long ones in a worker thread. */
 export class CanvasReader {
-  /** The latest reading of a thread. A canvas that waits for the routes of its tasks is asked for again and again. */
+  /**
+   * The latest result of a thread. It is cached because a canvas that waits for its tasks' routes is read repeatedly.
+   */
   #last: { readonly key: string; readonly reading: CanvasReading } | undefined;
 
   /** Rejects if no thread can be started. */
@@ -35,7 +42,7 @@ export class CanvasReader {
     return reading;
   }
 
-  /** Call it when a message needs no further reading. */
+  /** Drops the cached result. Call it when a message does not need to be read again. */
   forget(): void {
     this.#last = undefined;
   }

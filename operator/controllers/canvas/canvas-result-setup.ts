@@ -1,3 +1,5 @@
+// Creates the controller that stores the state and result of each sent canvas where its Celery client reads them, and
+// subscribes it to changes of runs and to revokes.
 import { keyOf } from '#io/kube/object.ts';
 import type { RunningController } from '../../control/controller.ts';
 import { queuesOf } from '../../observed/routed-queue.ts';
@@ -8,7 +10,7 @@ import { CanvasResultController, keysOfCanvases } from './canvas-result.ts';
 import { sentCanvasOf } from './canvas-workflow.ts';
 import { RevokedCanvases } from './revoked-canvases.ts';
 
-/** The controller that shows canvases to the Celery clients that sent them, and the events that wake it. */
+/** Creates a `CanvasResultController` and the subscriptions that trigger it. */
 export function createCanvasResultController(deps: ControllerDeps): ControllerSetup {
   const { reflectors, connections, objectless } = deps;
   const { taskQueues, workflows } = reflectors;
@@ -21,7 +23,7 @@ export function createCanvasResultController(deps: ControllerDeps): ControllerSe
     }
   });
   const controller = new CanvasResultController({ ...deps, ports, revoked });
-  /** Only connections with a queue for canvases are listened to. */
+  /** Subscribes to revokes, but only on connections that have a canvas queue. */
   const listen = (namespace: string, name: string): void => {
     const ref = { namespace, name };
     const isNeeded = queuesOf(reflectors, ref).some(({ spec }) => spec.canvases !== undefined);
@@ -69,7 +71,7 @@ function onRunChange(
       running.enqueue(key);
     }),
     objectless.subscribe(({ key, object, previous }) => {
-      // An ended run leaves only after its client was told.
+      // A finished CanvasRun is removed only after its result was stored for the client.
       if (object === undefined && previous !== undefined && isLive(previous)) controller.noteDeleted(previous);
       running.enqueue(key);
     }),

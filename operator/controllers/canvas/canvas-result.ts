@@ -1,3 +1,5 @@
+// The controller that writes the progress and outcome of a sent canvas to the result store, under the task id that its
+// Celery client holds, so that `AsyncResult` works. It also cancels the run when that id is revoked.
 import { limits } from '#core/base/limits.ts';
 import { withEndNumber } from '#core/celery/end-number.ts';
 import { secondsToKeepOwn } from '#core/celery/result-expiry.ts';
@@ -20,11 +22,11 @@ import { ignoresResult, resultExpiryOf, sentCanvasOf, type SentCanvas } from './
 import { endIdsOfWorkflow } from './end-given-ids.ts';
 import type { RevokedCanvases } from './revoked-canvases.ts';
 
-/** Celery keeps results for a day. */
+/** An outcome older than this is never stored. Celery keeps results for a day. */
 const mostKeptMs = 24 * 3_600_000;
-/** An end is told within this time, however soon the app lets results expire. */
+/** An outcome this recent is always stored, however soon the app lets results expire. */
 const leastKeptMs = 60_000;
-/** For this long after a revoke, Celery's workers may write REVOKED under the id, whatever the canvas does. */
+/** How long after a revoke Celery's workers may still write REVOKED under the id, whatever the canvas does. */
 const doubtfulMs = 5_000;
 const lookAgainMs = 500;
 
@@ -33,28 +35,31 @@ export interface CanvasResultDeps extends Omit<ControllerDeps, 'ports'> {
   readonly revoked: Pick<RevokedCanvases, 'has'>;
 }
 
-/** Keeps the state of a canvas under the id that its Celery client holds, and cancels it when that id is revoked. */
+/** Reconciles one sent canvas, by the key of its Workflow or CanvasRun. */
 export class CanvasResultController implements Controller {
   readonly name = 'canvas-result';
   readonly #deps: CanvasResultDeps;
-  /** What was stored last, by the key of the Workflow. */
+  /** The result that was stored last, by the key of the Workflow. */
   readonly #told = new Map<string, string>();
-  /** The revisions of ends that were told before their runs got Workflows. */
+  /** The revisions of outcomes that were stored before their runs were promoted to Workflows. */
   readonly #toldRevs = new Map<string, number>();
   readonly #doubtfulUntilMs = new Map<string, number>();
-  /** Workflows that are gone, and whose client may not know their end yet. */
+  /** Deleted Workflows whose client may not have got an outcome yet. */
   readonly #deleted = new Map<string, Workflow>();
 
   constructor(deps: CanvasResultDeps) {
     this.#deps = deps;
   }
 
-  /** Call it when the id of this Workflow was revoked. */
+  /**
+   * Call it when the id of this Workflow was revoked. The stored result is then checked for a while, because workers
+   * may overwrite it.
+   */
   doubt(key: string): void {
     this.#doubtfulUntilMs.set(key, this.#deps.nowMs() + doubtfulMs);
   }
 
-  /** Call it when this Workflow was deleted. Its client waits for an end all the same. */
+  /** Call it when this Workflow was deleted. Its client still waits for an outcome. */
   noteDeleted(workflow: Workflow): void {
     this.#deleted.set(keyOf(workflow), workflow);
   }
@@ -71,7 +76,7 @@ export class CanvasResultController implements Controller {
     return undefined;
   }
 
-  /** A deleted Workflow as it would be if it had been cancelled, unless it had ended before. */
+  /** Returns a deleted Workflow as if it had been cancelled, unless it had already ended. */
   #ended(workflow: Workflow): Workflow {
     if (!isLive(workflow)) return workflow;
     const finishedAt = new Date(this.#deps.nowMs()).toISOString();
@@ -80,7 +85,7 @@ export class CanvasResultController implements Controller {
 
   async #show(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     const canvas = sentCanvasOf(workflow);
-    // What its client was told before the backup stays.
+    // The client of a Workflow restored from a backup keeps the result that it got before the backup.
     if (canvas === undefined || restoredState(workflow) !== undefined) return undefined;
     const ports = this.#portsOf(workflow, canvas);
     if (ports === undefined) return undefined;
@@ -92,7 +97,10 @@ export class CanvasResultController implements Controller {
     return again;
   }
 
-  /** A run that gets its Workflow after its end does not tell that again: the client may have forgotten the result. */
+  /**
+   * Whether nothing should be stored. A run that is promoted after it ended does not store its outcome again, because
+   * the client may have called `forget()`.
+   */
   #isSilent(key: string, workflow: Workflow): boolean {
     const toldRev = isObjectless(workflow) ? workflow.objectless.toldRev : undefined;
     if (toldRev !== undefined) this.#toldRevs.set(key, toldRev);
@@ -115,7 +123,10 @@ export class CanvasResultController implements Controller {
     return isDoubtful ? { requeueAfterMs: lookAgainMs } : undefined;
   }
 
-  /** The connection of the TaskQueue in which the canvas came; of the run's home if that TaskQueue is gone. */
+  /**
+   * Uses the connection of the TaskQueue through which the canvas was sent, or the run's home if that TaskQueue was
+   * deleted.
+   */
   #portsOf(workflow: Workflow, { queue }: SentCanvas): CanvasPorts | undefined {
     const { reflectors, ports } = this.#deps;
     const { namespace } = workflow.metadata;
@@ -140,13 +151,13 @@ export class CanvasResultController implements Controller {
     const stored = await this.#resultOf(workflow);
     const end = endText(taskId, { status, stored });
     const text = statusOf(end) === 'SUCCESS' ? end : withEndNumber(end, endNumberFor(workflow));
-    // A run that has stored its outcome has ended the ids of its tasks too.
+    // A run that has stored its outcome has also stored results under the client ids of its tasks.
     if (stored === undefined && mayLackEnds(workflow, ageMs) && this.#told.get(keyOf(workflow)) !== text)
       await endIdsOfWorkflow(workflow, text, { ports, deps: this.#deps });
     return text;
   }
 
-  /** How many tasks a Workflow has whose run has not begun. */
+  /** The number of tasks of a Workflow whose run has not started. */
   #totalOf(workflow: Workflow): number {
     const planned = plannedWorkflow(outlined(workflow));
     return planned.ok ? (emptyStatus(workflow, planned.value.plan, this.#deps).total ?? 0) : 0;
@@ -157,27 +168,30 @@ export class CanvasResultController implements Controller {
     if (home === undefined || resultTaskId === undefined) return undefined;
     const ports = this.#deps.ports.get({ namespace, name: home.connection });
     if (ports === undefined) throw new Error(`connection ${home.connection} is not ready; its result is read later`);
-    // A result that failed its task by its size may be longer than an answer of Redis can be.
+    // A result that failed its task for being too large may exceed the maximum size of a Redis reply.
     const [glance] = state === 'Failed' ? await ports.results.glance([resultTaskId]) : [];
     return (glance?.bytes ?? 0) > limits.messageBytes ? undefined : (await ports.results.read([resultTaskId]))[0];
   }
 }
 
-/** An older end is not told. Without a run, nobody else gives the ids of the tasks an end. */
+/**
+ * Maximum age of an outcome that is still stored. If no run ever started, nothing else stores results for the ids of
+ * its tasks, so the longest time applies.
+ */
 function toldWithinMs(workflow: Workflow): number {
   if (workflow.status?.resultTaskId === undefined) return mostKeptMs;
   return Math.min(Math.max(keptMsOf(workflow), leastKeptMs), mostKeptMs);
 }
 
-/** For this long all results of a run are in the store. */
+/** How long all results of a run stay in the result store. */
 function keptMsOf(workflow: Workflow): number {
   const { seconds = 0, failureSeconds = 0 } = resultExpiryOf(workflow) ?? {};
   return Math.min(seconds || Infinity, failureSeconds || Infinity) * 1_000;
 }
 
 /**
- * Whether ids may still wait for an end, given that the run has no outcome in the store. If that has only expired, so have
- * the results of the tasks that succeeded, and they must not get the run's failure.
+ * Whether client ids may still lack a result, given that the run has no outcome in the store. If that outcome has
+ * merely expired, so have the results of the tasks that succeeded, and they must not get the run's failure.
  */
 function mayLackEnds(workflow: Workflow, ageMs: number): boolean {
   const { state, resultTaskId } = workflow.status ?? {};
@@ -189,20 +203,23 @@ function endNumberFor(workflow: Workflow): number {
 }
 
 /**
- * A leader that was paused may not know yet that the run has ended, and its progress would hide the end for ever. Only
- * the end from before a retry has to give way, and what workers store for a revoked id.
+ * The lowest outcome number that a progress update must not overwrite. A leader that was paused may not know yet that
+ * the run has ended, and its update would hide the outcome forever. Only an outcome from before a retry may be
+ * overwritten, and what workers store for a revoked id.
  */
 function firstEndToKeep(workflow: Workflow, isDoubtful: boolean): number | undefined {
   if (!isLive(workflow)) return undefined;
   return isDoubtful || settingsOf(workflow).retryFailed > 0 ? endNumberFor(workflow) : 0;
 }
 
-/** Its first status comes in a moment, and counting its tasks before that would plan it twice. */
+/** A new CanvasRun gets its first status shortly. Counting its tasks before that would plan it twice. */
 function isNewObjectless(workflow: Workflow): boolean {
   return isObjectless(workflow) && workflow.status === undefined;
 }
 
-/** With `ignore_result` only a failure or a cancel is stored. The ids of tasks may have to end with it. */
+/**
+ * With `ignore_result`, only a failure or cancellation is stored, because the ids of its tasks may need that outcome.
+ */
 function isUnread(workflow: Workflow): boolean {
   return ignoresResult(workflow) && (isLive(workflow) || workflow.status?.state === 'Succeeded');
 }

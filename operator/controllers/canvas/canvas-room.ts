@@ -1,41 +1,46 @@
+// Computes how many more canvases a canvas queue may start, and how many of them may get a Workflow object immediately,
+// from its run counts, its `maxRunning` and the engine's limits.
 import { limits } from '#core/base/limits.ts';
 import type { CanvasBound } from '#core/resources/takes-canvases-reasons.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { freePlaces } from '../../objectless/object-places.ts';
 
-/** Some of the live runs of one queue for canvases. */
+/** Counts of one kind of live runs of a canvas queue: either Workflows or CanvasRuns. */
 export interface Load {
   running: number;
   live: number;
-  /** Runs without an object that are getting a Workflow, and those that wait for a place for one. */
+  /**
+   * CanvasRuns whose promotion is requested (`wanted`), and those that were promised a Workflow and wait for quota
+   * (`owed`).
+   */
   wanted: number;
   owed: number;
-  /** Those that wait for the operator's memory. */
+  /** Runs that wait for the operator's memory. */
   unadmitted: number;
-  /** The size of the messages of runs without an object, unless their canvas is large. */
+  /** The total size of the messages of CanvasRuns, except those with a large canvas. */
   bytes: number;
-  /** The size of the large canvases. */
+  /** The total size of the large canvases. */
   largeBytes: number;
 }
 
 export interface Loads {
   readonly objects: Load;
-  /** The engine's runs without an object. */
+  /** The CanvasRuns that the engine drives. */
   readonly objectless: Load;
-  /** Whether a live run that the engine does not have is owed a Workflow. */
+  /** Whether a live worker-driven run was promised a Workflow. */
   readonly owesRecords: boolean;
 }
 
 export interface Room {
-  /** How many more canvases may begin. */
+  /** How many more canvases may start. */
   readonly runs: number;
-  /** How many more runs the engine takes. The last batch may exceed that. Without any, only small canvases are taken. */
+  /** How many more runs the engine accepts. The last batch may exceed it. At zero, only small canvases are taken. */
   readonly engineRuns: number;
-  /** How many of them may get their Workflow at once. */
+  /** How many of the new runs may get their Workflow immediately. */
   readonly places: number;
-  /** The bound that keeps canvases in the queue, if one is reached. */
+  /** The limit that keeps canvases in the queue, if one is reached. */
   readonly bound: CanvasBound | undefined;
-  /** Whether runs that have left the queue wait for memory. */
+  /** Whether runs that have already left the queue wait for the operator's memory. */
   readonly lacksMemory: boolean;
 }
 
@@ -43,7 +48,10 @@ export function noLoad(): Load {
   return { running: 0, live: 0, wanted: 0, owed: 0, unadmitted: 0, bytes: 0, largeBytes: 0 };
 }
 
-/** `Inner` canvases begin on the place of their sender's run, and may fill the engine's bounds a second time. */
+/**
+ * Returns the queue's capacity. `Inner` is for child canvases, which use the permit of the run that sent them and may
+ * use up to twice the engine's limits.
+ */
 export function roomOf(queue: TaskQueue, loads: Loads, kind: 'Any' | 'Inner'): Room {
   const { objects, objectless } = loads;
   const { maxRunning = Infinity } = queue.spec.canvases ?? {};
@@ -51,7 +59,7 @@ export function roomOf(queue: TaskQueue, loads: Loads, kind: 'Any' | 'Inner'): R
   const { engineRuns, bound } = engineRoomOf(loads, kind === 'Inner' ? 2 : 1);
   const lacksMemory = objects.unadmitted + objectless.unadmitted > 0;
   const places = Math.min(engineRuns, placesOf(queue, loads, lacksMemory));
-  // Only the engine counts the runs that are running.
+  // Only the engine can count running runs, so `maxRunning` requires it.
   const needsEngine = maxRunning !== Infinity;
   return {
     runs: needsEngine ? Math.min(runs, engineRuns) : runs,
@@ -71,10 +79,12 @@ function engineRoomOf({ objects, objectless }: Loads, times: number): Pick<Room,
   return isHeavy ? { engineRuns: 0, bound: 'TooManyBytes' } : { engineRuns, bound: undefined };
 }
 
-/** A written `maxRunning` bounds the runs themselves, so each of them has a place. */
+/**
+ * How many more Workflows may be created. An explicit `maxRunning` limits the runs themselves, so each may have one.
+ */
 function placesOf(queue: TaskQueue, { objects, objectless, owesRecords }: Loads, lacksMemory: boolean): number {
   if (queue.spec.canvases?.maxRunning !== undefined) return Infinity;
-  // Runs that are owed a Workflow come first. And a small run begins also while a Workflow would wait for memory.
+  // Runs that were promised a Workflow come first. A small run also starts while a Workflow would wait for memory.
   if (objectless.owed > 0 || owesRecords || lacksMemory) return 0;
   return Math.max(0, freePlaces(queue, objects) - objectless.wanted);
 }

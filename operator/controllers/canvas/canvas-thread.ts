@@ -1,7 +1,10 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { idsOfMessage, readCanvas, type CanvasFacts } from './read-canvas.ts';
 
-/* The program of the thread that reads one long message of a queue for canvases. */
+/*
+ * The script of the worker thread that parses one long message of a canvas queue and posts the result back.
+ * `canvas-reader.ts` starts it.
+ */
 
 const { text, facts } = workerData as { readonly text: string; readonly facts: CanvasFacts };
 const reading = readCanvas(text, facts);

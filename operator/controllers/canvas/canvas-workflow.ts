@@ -1,3 +1,5 @@
+// Builds the Workflow object for a canvas that a Celery client sent, and reads back the annotations that record its
+// origin: the task id, the queue and the client's result settings.
 import { elements } from '#core/base/json-span.ts';
 import { limits } from '#core/base/limits.ts';
 import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#core/celery/result-expiry.ts';
@@ -13,7 +15,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { apiVersionOf, resources } from '#io/kube/resource.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 
-/** Annotations of a Workflow that was made from the message of a Celery client. */
+/** Annotations of a Workflow that was created from the message of a Celery client. */
 const annotations = {
   taskId: 'arpeggio.dev/celery-task-id',
   queue: canvasQueueAnnotation,
@@ -24,17 +26,20 @@ const annotations = {
   largeBytes: 'arpeggio.dev/celery-canvas-bytes',
 } as const;
 
-/** The annotations of an object may have 256 KiB together. Tasks get longer stamps all the same. */
+/**
+ * Maximum length of the stamps annotation, since all annotations of an object share 256 KiB. Tasks still get longer
+ * stamps.
+ */
 const maxAnnotationLength = 16 * 1024;
 
-/** A canvas that a Celery client sent, as its Workflow says. */
+/** The origin of a sent canvas, as recorded in its Workflow. */
 export interface SentCanvas {
   readonly taskId: string;
-  /** The TaskQueue in which it came. */
+  /** The TaskQueue through which it was sent. */
   readonly queue: string;
 }
 
-/** Undefined for a Workflow that somebody wrote, whatever its annotations say. */
+/** Returns undefined for a Workflow that a user applied, whatever its annotations say. */
 export function sentCanvasOf({ metadata }: KubeObject): SentCanvas | undefined {
   const { [annotations.taskId]: taskId, [annotations.queue]: queue } = metadata.annotations ?? {};
   if (taskId === undefined || queue === undefined || metadata.name !== workflowNameOf(taskId)) return undefined;
@@ -54,7 +59,7 @@ export function ignoredResultsOf(workflow: KubeObject): readonly string[] {
   );
 }
 
-/** Whether a task of a run that was live has sent the canvas. That task may wait for it. */
+/** Whether this is a child canvas: one that a task of a live run has sent, and may be waiting for. */
 export function isInner({ metadata }: KubeObject): boolean {
   return metadata.annotations?.[annotations.isInner] === 'true';
 }
@@ -67,23 +72,26 @@ export function asInner(workflow: KubeObject): KubeObject {
   };
 }
 
-/** How long the client's app keeps results. Undefined if it did not say. */
+/** How long the client's app keeps results. Undefined if the message did not say. */
 export function resultExpiryOf({ metadata }: KubeObject): ResultExpiry | undefined {
   return decodeResultExpiry(metadata.annotations?.[annotations.resultExpires]);
 }
 
-/** The size of the canvas if it is large, and otherwise 0. Neither its message nor its spec says it: both may be compressed. */
+/**
+ * The size of the canvas if it is large, otherwise 0. It is an annotation because both the message and the spec may be
+ * compressed.
+ */
 export function largeBytesOf({ metadata }: KubeObject): number {
   return Math.max(0, Number(metadata.annotations?.[annotations.largeBytes]) || 0);
 }
 
-/** The Workflow of a canvas, in the namespace of its TaskQueue. */
+/** Builds the Workflow of a canvas, in the namespace of its TaskQueue. */
 export function buildWorkflow(
   { id: taskId, headers, ignoreResult }: Pick<TaskMessage, 'id' | 'headers' | 'ignoreResult'>,
   { spec, stamps, bytes }: Pick<Translation, 'spec' | 'stamps'> & { readonly bytes: number },
   queue: TaskQueue,
 ): KubeObject {
-  // The tasks get the baggage with the client's other headers, which no annotation shows.
+  // Baggage is left out of the annotations. The tasks get it with the client's other headers.
   const trace = traceAnnotationsOf((name) => (name === baggageHeader ? undefined : decodeString(headers.get(name))));
   const expiry = decodeString(headers.get(resultExpiresHeader));
   const { ttlAfterFinished = canvasDefaults.ttlAfterFinished } = queue.spec.canvases ?? {};

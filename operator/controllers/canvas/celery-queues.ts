@@ -1,3 +1,4 @@
+// Maps the Celery queue names in a sent canvas, and the routing that the app declares for its tasks, to TaskQueues.
 import { defaultTaskQueue, taskQueueName, usualDefaultQueue } from '#core/from-celery/task-queue-name.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { matchesGlob } from '#core/routing/glob.ts';
@@ -5,7 +6,7 @@ import { wireNameOf } from '../../observed/routed-queue.ts';
 
 type Options = Readonly<Record<string, unknown>>;
 
-/** The TaskQueues beside a queue for canvases, by the names that Celery has for them. */
+/** The TaskQueues on the connection of a canvas queue, by their Celery queue names. */
 export class CeleryQueues {
   readonly #byWireName: ReadonlyMap<string, string>;
   readonly #routes: readonly string[];
@@ -15,14 +16,14 @@ export class CeleryQueues {
     this.#routes = all.flatMap((each) => each.spec.routes ?? []);
   }
 
-  /** The TaskQueue that a call names; if there is none, the name that it would get. */
+  /** The name of the TaskQueue for a Celery queue. If there is none, the name that it would have. */
   taskQueueOf(queue: string): string | undefined {
     return this.#byWireName.get(queue) ?? taskQueueName(queue);
   }
 
   /**
-   * What the app says about a task, as options of a call. They have no queue if the routes of the TaskQueues are to decide.
-   * `routing_key` stands in answers that version 0.2.0 stored.
+   * Converts what the app declares for a task to call options. They have no queue if the routes of the TaskQueues
+   * should decide. `routing_key` occurs in replies that version 0.2.0 stored.
    */
   optionsOf(task: string, { queue, routing_key: routingKey, isDefault, doubt, ...others }: Options): Options {
     const name = queue ?? routingKey;

@@ -1,3 +1,4 @@
+// Enforces `canvases.maxFinished` of a TaskQueue by deleting the oldest finished Workflows of its sent canvases.
 import { canvasDefaults } from '#core/resources/queue-canvases.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -8,8 +9,8 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { isLive, ttlMsOf } from '../workflow/workflow-settings.ts';
 
 /**
- * Deletes the oldest ended Workflows of a queue for canvases if there are more than `maxFinished`. The results stay in
- * the result store. A Workflow without `ttlAfterFinished` stays: somebody wants to keep it.
+ * Deletes the finished Workflows beyond `maxFinished`. Their results stay in the result store. A Workflow without
+ * `ttlAfterFinished` is never deleted, because somebody wants to keep it.
  */
 export async function deleteSurplus(
   { spec }: TaskQueue,
@@ -23,7 +24,7 @@ export async function deleteSurplus(
       const known = { uid, ...(resourceVersion && { resourceVersion }) };
       await deleteObject(client, resources.workflows, { namespace, name }, known);
     } catch (error) {
-      // Somebody has changed it since it was read, or deleted it.
+      // The Workflow was changed or deleted since it was read.
       if (!isKubeError(error, 'Conflict') && !isKubeError(error, 'NotFound')) throw error;
     }
   }

@@ -1,3 +1,6 @@
+// When a sent canvas is rejected, revoked or fails without its tasks getting results, this stores FAILURE or REVOKED
+// under the task ids that its Celery client chose. Otherwise a client that waits on one of those ids would wait
+// forever.
 import { randomUUID } from 'node:crypto';
 import { chunksOf } from '#core/base/chunks.ts';
 import { nullText } from '#core/base/json-text.ts';
@@ -30,7 +33,9 @@ interface Surroundings {
   readonly deps: Pick<ControllerDeps, 'reflectors' | 'objectless' | 'nowMs'>;
 }
 
-/** Ends the ids that a client gave to the tasks of a canvas that never begins. `text` is the canvas' message. */
+/**
+ * Stores the outcome of a canvas that never starts under the client ids of its tasks. `text` is the canvas's message.
+ */
 export async function endIdsOfMessage(
   text: string,
   { status, exception, given }: CanvasEnd,
@@ -40,7 +45,9 @@ export async function endIdsOfMessage(
   await endIds(given ?? idsOfMessage(text), { status, failure, expiry: resultExpiryIn(text) }, around);
 }
 
-/** Gives the end of a Workflow, as it is stored for its client, to the ids of its tasks that have none yet. */
+/**
+ * Stores the outcome of a Workflow, as its client gets it, under the client ids of its tasks that have no result yet.
+ */
 export async function endIdsOfWorkflow(workflow: Workflow, endText: string, around: Surroundings): Promise<void> {
   const [planned, stored] = [await plannedWithApart(outlined(workflow), around.deps), decodeResultMeta(endText)];
   if (!planned.ok || !stored.ok) return;
@@ -60,7 +67,7 @@ export async function endIdsOfWorkflow(workflow: Workflow, endText: string, arou
 async function endIds({ ids, queues }: IdsInCanvas, end: ExpiringEnd, around: Surroundings): Promise<void> {
   const { results, connection } = around.ports;
   const queue = ids.length === 0 ? undefined : queueOfApp(queues, around);
-  // An end for the app's own store has to last until a pool has copied it.
+  // A result that is meant for the app's own result backend must not expire before a pool has copied it there.
   const expiry = queue === undefined ? end.expiry : undefined;
   for (const part of chunksOf(ids, endsPerCall)) {
     const textOf = (id: string): string => copyUnder(id, failureText(id, end, around.deps.nowMs()));
@@ -77,7 +84,9 @@ async function endIds({ ids, queues }: IdsInCanvas, end: ExpiringEnd, around: Su
   }
 }
 
-/** A queue of a pool that can write to the app's own store. Any, if the canvas names no queue that exists. */
+/**
+ * A queue whose pool can write to the app's own result backend. Any such queue, if the canvas names none that exists.
+ */
 function queueOfApp(named: readonly string[], { ports, deps: { reflectors } }: Surroundings): string | undefined {
   const { ref } = ports.connection;
   const withOwnResults = queuesWithOwnResults(reflectors.workerPools.group(ref.namespace));

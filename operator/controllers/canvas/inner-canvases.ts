@@ -1,3 +1,6 @@
+// Searches a full canvas queue for child canvases: those that tasks of the queue's own runs have sent. They must start
+// despite the limit, because a parent that waits for its child would otherwise deadlock the queue. The search is
+// throttled in time and memory.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { MOST_CANVASES, type CanvasBroker, type FoundMessage, type HandedOut } from '#io/brokers/canvas-broker.ts';
 import { messageId } from '#io/brokers/message-text.ts';
@@ -9,37 +12,40 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { LentPlaces } from './lent-places.ts';
 import { sendingRunsOf } from './sending-runs.ts';
 
-/** All searches together take at most a fifth of the operator's time. */
+/**
+ * A search pauses for this multiple of the time that it took, so all searches use at most a fifth of the operator's
+ * time.
+ */
 const restFactor = 4;
 const longestRestMs = 10_000;
-/** The part of the operator's memory that all searches together may keep. */
+/** The fraction of the operator's memory that all searches together may use. */
 const memoryShare = 1 / 16;
 
 type Deps = Pick<ControllerDeps, 'engines' | 'objectless' | 'reflectors' | 'timers' | 'config'>;
 
 interface Inner {
   readonly message: FoundMessage;
-  /** The names of the runs whose place it may have. */
+  /** The names of the runs whose permit it may borrow. */
   readonly lenders: readonly string[];
 }
 
-/** Finds, among the messages that a full queue holds back, the canvases that tasks of its own runs have sent. */
+/** The incremental search of one queue. */
 export class InnerCanvases {
   readonly canvases: CanvasBroker;
   readonly wireName: string;
   readonly #deps: Deps;
   readonly #all: ReadonlyMap<string, InnerCanvases>;
-  /** By their text, the oldest first. */
+  /** The child canvases found so far, by message text, the oldest first. */
   readonly #found = new Map<string, Inner>();
   readonly #lent = new LentPlaces();
   #foundBytes = 0;
   #dueMs = 0;
-  /** Whether messages were judged while some runs were not known. */
+  /** Whether messages were examined while some runs were not loaded yet. The search must then start over. */
   #wasUnsure = false;
   #hasSkipped = false;
   #state: 'More' | 'Done' | 'Stopped' | 'Worn' = 'Done';
 
-  /** `all`: the searches of all queues, which share time and memory. */
+  /** `all` has the searches of all queues, which share the time and memory budget. */
   constructor(queue: TaskQueue, canvases: CanvasBroker, deps: Deps, all: ReadonlyMap<string, InnerCanvases>) {
     [this.canvases, this.wireName, this.#deps, this.#all] = [canvases, wireNameOf(queue), deps, all];
   }
@@ -48,7 +54,7 @@ export class InnerCanvases {
     return this.#hasSkipped || this.#state === 'Stopped' || this.isWorn;
   }
 
-  /** Whether the broker may drop a message that is looked at again and again. */
+  /** Whether the broker may drop a message if it is delivered to the search again. */
   get isWorn(): boolean {
     return this.#state === 'Worn';
   }
@@ -57,12 +63,12 @@ export class InnerCanvases {
     return this.canvases.handedOut?.(this.wireName) ?? { count: 0, bytes: 0 };
   }
 
-  /** When to search on. Undefined if there is nothing more to read now. */
+  /** How long until the search may continue. Undefined if there is nothing more to read now. */
   get restMs(): number | undefined {
     return this.#state === 'More' ? Math.max(0, this.#dueMs - this.#deps.timers.nowMs()) : undefined;
   }
 
-  /** Searches a little further, and returns up to `most` canvases for which a place is lent. */
+  /** Searches the next page, and returns up to `maxCount` canvases that have borrowed a permit. */
   async next(queue: TaskQueue, most: number): Promise<readonly FoundMessage[]> {
     if (this.#deps.timers.nowMs() < this.#dueMs) return [];
     await this.#search(queue);
@@ -140,7 +146,7 @@ export class InnerCanvases {
     return this.#deps.objectless.isLoaded(ref) && this.#deps.engines.held(ref) !== undefined;
   }
 
-  /** A search keeps no more than all others may still have together. */
+  /** A search may use no more memory than remains of the shared budget. */
   #hasRoom(): boolean {
     const bytesOf = (each: InnerCanvases): number => Math.max(each.#foundBytes, each.handedOut.bytes);
     const used = [...this.#all.values()].reduce((sum, each) => sum + bytesOf(each), 0);

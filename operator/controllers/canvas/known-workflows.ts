@@ -1,7 +1,9 @@
+// Lists the Workflows of a namespace, including those that were just created and that the watch has not reported yet.
+// Those must count toward the limits of a canvas queue too.
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { Reflector } from '#io/kube/reflector.ts';
 
-/** The Workflows, with those of canvases that the watch has not reported yet: they run all the same. */
+/** The watch cache of Workflows, plus the ones that it is expected to report. */
 export class KnownWorkflows {
   readonly #workflows: Reflector<Workflow>;
   readonly #asked = new Map<string, Promise<void>>();
@@ -10,7 +12,9 @@ export class KnownWorkflows {
     this.#workflows = workflows;
   }
 
-  /** The first call for a namespace asks the API server, because the leader before may have made some. */
+  /**
+   * The first call for a namespace lists from the API server, because the previous leader may have just created some.
+   */
   async in(namespace: string): Promise<readonly Workflow[]> {
     const asked = this.#asked.get(namespace) ?? this.#ask(namespace);
     this.#asked.set(namespace, asked);
@@ -22,7 +26,7 @@ export class KnownWorkflows {
     return [...this.#workflows.group(namespace), ...expected];
   }
 
-  /** Call it when another operator may have led in these namespaces. */
+  /** Forces a new list. Call it when another operator may have been the leader in these namespaces. */
   doubt(namespaces: Iterable<string>): void {
     for (const namespace of namespaces) this.#asked.delete(namespace);
   }

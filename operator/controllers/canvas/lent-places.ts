@@ -1,9 +1,10 @@
 /**
- * Each running run of a full queue lends its place to one canvas at a time that its tasks have sent. That one may lend
- * it on. So nested canvases end, and a task that sends a thousand still keeps to the bound.
+ * Tracks which runs of a full canvas queue have lent their permit to a child canvas that one of their tasks sent. A run
+ * lends to one child at a time, and the child may lend the permit on. So nested canvases finish, and a task that sends
+ * a thousand canvases still respects the queue's limit.
  */
 export class LentPlaces {
-  /** The name of the borrower, by that of the lender. */
+  /** The name of the borrowing run, by the name of the lending run. */
   readonly #loans = new Map<string, string>();
 
   isFree(lender: string): boolean {
@@ -14,13 +15,13 @@ export class LentPlaces {
     this.#loans.set(lender, borrower);
   }
 
-  /** A place comes back when no run that it was lent on to runs any more. */
+  /** Returns a permit to its lender once none of the runs that it was passed on to is running. */
   collect(isRunning: (name: string) => boolean): void {
     const before = new Map(this.#loans);
     this.#loans.clear();
     for (const [lender, first] of before) {
       let borrower: string | undefined = isRunning(lender) ? first : undefined;
-      // Clients choose the ids, so the loans may form a ring.
+      // Clients choose the ids, so the loans may form a cycle.
       for (let left = before.size; borrower !== undefined && !isRunning(borrower); left -= 1)
         borrower = left > 0 ? before.get(borrower) : undefined;
       if (borrower !== undefined) this.#loans.set(lender, borrower);

@@ -1,3 +1,5 @@
+// Parses a message from a canvas queue and decides what becomes of it: a run, a failure that its Celery client sees, or
+// a dead letter. It does no IO, so it can run in a worker thread.
 import { isParseable } from '#core/base/count-values.ts';
 import { entries, topLevelSpan } from '#core/base/json-span.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
@@ -27,10 +29,10 @@ import { buildWorkflow } from './canvas-workflow.ts';
 import { CeleryQueues } from './celery-queues.ts';
 import { withCaller } from './template-caller.ts';
 
-/** A shorter message is read in about the time in which a thread starts. */
+/** Messages longer than this are parsed in a thread. A shorter one takes about as long as starting the thread. */
 const longFrom = 512 * 1024;
 
-/** What becomes of a message: a Workflow, an end that its client sees, or a dead letter. */
+/** What becomes of a message: a Workflow, a final result for its client, or a dead letter. */
 export type CanvasReading =
   | WantedWorkflow
   | { readonly is: 'End'; readonly id: string; readonly end: CanvasEnd }
@@ -40,13 +42,16 @@ export interface WantedWorkflow {
   readonly is: 'Workflow';
   readonly id: string;
   readonly wanted: KubeObject;
-  /** The packed canvas, if it hides arguments or the Workflow has no room for it. `plannedWorkflow` needs it then. */
+  /**
+   * The packed canvas, if it is offloaded because it has hidden arguments or does not fit in the Workflow.
+   * `plannedWorkflow` then needs it.
+   */
   readonly apart?: string;
-  /** Whether the Workflow has no room for it. */
+  /** Whether the canvas is too large for the Workflow object. */
   readonly isTooLarge?: boolean;
-  /** Present if it may live as a record. */
+  /** Present if the canvas is small enough to be a worker-driven run. */
   readonly small?: SmallCanvas;
-  /** Present if the message names a template. `wanted` lacks its steps then. */
+  /** Present if the message names a template. `wanted` then has no steps. */
   readonly call?: TemplateCall;
   readonly notes: readonly string[];
   /** The names of the tasks that it calls. */
@@ -55,7 +60,7 @@ export interface WantedWorkflow {
 
 export interface SmallCanvas {
   readonly canvas: Canvas;
-  /** The message in which it came, and the length of the canvas in that. */
+  /** The original message, and the length of the canvas in it. */
   readonly message: string;
   readonly bytes: number;
   readonly declared: DeclaredOptions | undefined;
@@ -65,28 +70,28 @@ export interface SmallCanvas {
 export interface CanvasEnd {
   readonly status: 'FAILURE' | 'REVOKED';
   readonly exception: CeleryException;
-  /** The ids in a long message, which only a thread may read. */
+  /** The client ids in a long message, which only a thread may parse. */
   readonly given?: IdsInCanvas;
 }
 
-/** All that the reading of a message depends on, as plain data that a thread can get. */
+/** Everything that parsing a message depends on, as plain data that can be sent to a thread. */
 export interface CanvasFacts extends Partial<Pick<BrokerTraits, 'servesHighestFirst' | 'mostHeaderBytes'>> {
   readonly queue: TaskQueue;
-  /** The TaskQueues of its connection. */
+  /** The TaskQueues of the queue's connection. */
   readonly queues: readonly TaskQueue[];
   readonly declared: DeclaredOptions;
   readonly nowMs: number;
 }
 
 /**
- * Reads a message of a queue for canvases. Never throws: the same error would come with every pass, and whatever waits
- * behind this message would wait for ever.
+ * Parses a message of a canvas queue. Never throws, because the same error would recur in every pass and block the
+ * messages behind this one forever.
  */
 export function readCanvas(text: string, facts: CanvasFacts): CanvasReading {
   return readDecoded(decodeTaskMessage(text, inflate), text, facts);
 }
 
-/** Like `readCanvas`, but undefined for a message that would take long. */
+/** Like `readCanvas`, but returns undefined for a message that would take long to parse. */
 export function readShortCanvas(text: string, facts: CanvasFacts): CanvasReading | undefined {
   if (text.length > longFrom) return undefined;
   let length = 0;
@@ -98,7 +103,7 @@ export function readShortCanvas(text: string, facts: CanvasFacts): CanvasReading
   return length > longFrom ? undefined : readDecoded(message, text, facts);
 }
 
-/** The ids that the client gave to tasks, as far as they can be read. Never throws: the canvas must leave its queue. */
+/** The client ids of the tasks, as far as they can be read. Never throws, because the canvas must leave its queue. */
 export function idsOfMessage(text: string): IdsInCanvas {
   try {
     const message = decodeTaskMessage(text, inflate);
@@ -111,8 +116,8 @@ export function idsOfMessage(text: string): IdsInCanvas {
 }
 
 /**
- * The ids of the tasks that may have sent a canvas. Of a message that would take long, it has those in the headers at most,
- * and calls `onSkipped`.
+ * The ids of the tasks that may have sent a canvas. For a message that would take long to parse, it calls `onSkipped`
+ * and returns at most the ids in the headers.
  */
 export function sendersOfMessage(text: string, onSkipped: () => void = () => undefined): readonly string[] {
   const inflateShort = (type: string, body: string): string => {
@@ -127,7 +132,7 @@ export function sendersOfMessage(text: string, onSkipped: () => void = () => und
 
 const noIds: IdsInCanvas = { ids: [], queues: [] };
 
-/** How long the client of a canvas keeps results, if the message says it. Its body is not read. */
+/** How long the client of a canvas keeps results, if the message's headers say so. The body is not parsed. */
 export function resultExpiryIn(text: string): ResultExpiry | undefined {
   const span = topLevelSpan(text, 'headers');
   const given = span && entries(text.slice(span[0], span[1]))?.get(resultExpiresHeader);
@@ -178,7 +183,7 @@ function wantedOf(message: TaskMessage, text: string, { queue, queues: all, decl
   return { ...reading, small: { canvas: judged.canvas, declared: declaredFor(tasks, optionsOf), ...sent } };
 }
 
-/** The spec with the canvas in it, or with a reference to it. */
+/** Returns the spec with the packed canvas embedded, or with a reference to it if it is offloaded. */
 function carrying({ canvas, translation: { spec } }: Extract<CanvasVerdict, { verdict: 'Run' }>) {
   const room = limits.specBytes - Buffer.byteLength(stringifyJson(spec));
   if (room < 0) return tooLarge;
@@ -192,7 +197,7 @@ function carrying({ canvas, translation: { spec } }: Extract<CanvasVerdict, { ve
   return { spec: { ...spec, celeryCanvas: referenceTo(apart, outline) }, bytes, apart, isTooLarge };
 }
 
-/** Judges a message that is too long to be read. `id` is empty if the message does not say it. */
+/** Rejects a message that is too large to parse. `id` is empty if the message has none. */
 export function judgeOversized(id: string, by: 'Length' | 'Memory' = 'Length'): CanvasReading {
   if (id !== '') return { is: 'End', id, end: by === 'Length' ? tooLong : { ...tooManyParts, given: noIds } };
   return { is: 'Unreadable', error: { code: 'TooLarge', message: 'the message is too large, and has no id' } };

@@ -1,3 +1,5 @@
+// Parses a sent canvas together with the queues and priorities that its Celery app declares for its tasks. Workers
+// report those options. If none has, the canvas waits while a pod is started, and eventually goes ahead with a warning.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
@@ -18,10 +20,7 @@ interface Place {
   readonly ports: CanvasPorts;
 }
 
-/**
- * Reads a canvas with the routes of its tasks. Resolves to undefined if it has to wait until a worker has answered, or
- * until a pool has started one.
- */
+/** Resolves to undefined if the canvas must wait until a worker has replied, or until a pool has started one. */
 export async function readInformed(message: WaitingMessage, place: Place): Promise<CanvasReading | undefined> {
   const reading = await readOrWait(message, place);
   if (reading !== undefined) place.ports.reader.forget();
@@ -52,7 +51,7 @@ async function readOrWait(
 
 interface Gaps {
   readonly undeclared: readonly string[];
-  /** Why pools could not be asked. */
+  /** Why pools could not be queried. */
   readonly failures: readonly string[];
   readonly silent: number;
 }
@@ -65,7 +64,7 @@ function withWarning(reading: WantedWorkflow, { undeclared, failures, silent }: 
   return { ...reading, notes: [...reading.notes, note] };
 }
 
-/** While the app of a pool has not answered, an earlier answer may be that of an earlier image. */
+/** While the app of a pool has not replied, an earlier reply may come from an earlier image, and does not count. */
 async function readWithAnswer(text: string, answer: DeclaredAnswer, { queue, deps, ports }: Place) {
   const { options, unanswered } = answer;
   const { servesHighestFirst, mostHeaderBytes } = ports.connection.broker.traits;
@@ -78,7 +77,10 @@ async function readWithAnswer(text: string, answer: DeclaredAnswer, { queue, dep
   return { reading, undeclared, answer };
 }
 
-/** Has a pod of one of these apps started. Undefined while canvases wait for it; otherwise why no app can be asked. */
+/**
+ * Requests a pod of one of these apps. Returns undefined while canvases wait for it, otherwise why no app can be
+ * queried.
+ */
 function askPools(apps: readonly string[], { queue, deps, ports }: Place): readonly string[] | undefined {
   const { reflectors, stuckPools, askedPools, events } = deps;
   const silent = celeryPoolsOn(ports.connection.ref, reflectors)
@@ -104,7 +106,7 @@ function askPools(apps: readonly string[], { queue, deps, ports }: Place): reado
   return undefined;
 }
 
-/** Without the right to ask the workers, the calls themselves have to say all. */
+/** If the operator has no permission to query the workers, only the options in the calls themselves apply. */
 async function declaredTasks(maxAgeMs: number, { ports, deps }: Place): Promise<DeclaredAnswer> {
   const { ref } = ports.connection;
   try {

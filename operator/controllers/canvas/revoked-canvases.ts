@@ -1,3 +1,5 @@
+// Subscribes to the revoke commands that Celery clients broadcast, and remembers the revoked ids. A revoked canvas that
+// still waits is withdrawn from its queue immediately, and the listener cancels one that is running.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { celeryException, encodeException } from '#core/celery/exception.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
@@ -7,7 +9,7 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { endIdsOfMessage } from './end-given-ids.ts';
 
-/** As many as Celery's workers remember. */
+/** The same number of revoked ids that Celery's workers remember. */
 const mostRemembered = 50_000;
 
 const revokedEnd = { status: 'REVOKED', exception: celeryException('TaskRevokedError', 'revoked') } as const;
@@ -15,7 +17,7 @@ const revokedEnd = { status: 'REVOKED', exception: celeryException('TaskRevokedE
 type Deps = Pick<ControllerDeps, 'reflectors' | 'objectless' | 'log' | 'engines' | 'nowMs'>;
 type Listener = (namespace: string, ids: readonly string[]) => void;
 
-/** The ids that Celery clients revoked lately. Canvases that still wait are taken out of their queue at once. */
+/** The task ids that Celery clients have recently revoked. */
 export class RevokedCanvases {
   readonly #deps: Deps;
   readonly #listener: Listener;
@@ -31,7 +33,7 @@ export class RevokedCanvases {
     return this.#ids.has(taskId);
   }
 
-  /** Listens on a connection until its ports are closed. Harmless when repeated. */
+  /** Subscribes to revokes on a connection until its ports are closed. Idempotent. */
   listen(ports: CanvasPorts): void {
     if (this.#heard.has(ports)) return;
     this.#heard.add(ports);
@@ -39,7 +41,7 @@ export class RevokedCanvases {
     const warn = (message: string) => (error: unknown) => this.#deps.log.warn({ ...ref, err: error }, message);
     const revoked = (all: readonly string[], revoke: Revoke): void => {
       this.#deps.engines.revokedIn(ref.namespace).add(all, revoke);
-      // The operator itself revokes the tasks of its runs in this way.
+      // Skip encoded ids: the operator itself revokes the tasks of its runs with the same command.
       const ids = all.filter((id) => decodeTaskId(id) === undefined);
       if (ids.length === 0) return;
       this.#remember(ids);
@@ -51,7 +53,7 @@ export class RevokedCanvases {
     ports.canvases
       .hearRevokes((ids, terminates) => revoked(ids, { atMs: this.#deps.nowMs(), terminates }))
       .then(
-        // Celery's workers remember what was revoked while no operator listened.
+        // Celery's workers remember what was revoked while no operator was subscribed.
         () => ports.canvases.revokedBefore(earlier).catch(warn('canvases that were revoked before may still run')),
         warn('Celery clients cannot revoke canvases, because the account may not hear remote control'),
       );

@@ -1,3 +1,5 @@
+// Finds the live runs whose tasks may have sent a canvas, from the parent and root task ids in its message. Intake uses
+// it to recognize child canvases, which start even when their queue is full.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { RunDriver } from '../../runs/driver/run-driver.ts';
@@ -9,11 +11,11 @@ type Deps = Pick<ControllerDeps, 'engines' | 'objectless'>;
 
 export interface SendingRun {
   readonly name: string;
-  /** The TaskQueue in which its canvas came. Undefined for a written Workflow. */
+  /** The TaskQueue through which the run's canvas was sent. Undefined for a Workflow that a user applied. */
   readonly queue: string | undefined;
 }
 
-/** The live runs of a namespace whose tasks may have sent this message, themselves or through others. */
+/** The live runs of a namespace whose tasks may have sent this message, directly or through other tasks. */
 export function sendingRunsOf(
   text: string,
   namespace: string,
@@ -33,7 +35,7 @@ function runOfTask(id: string, namespace: string, { engines, objectless }: Deps)
   return undefined;
 }
 
-/** Undefined for the driver of another namespace. */
+/** Returns undefined if the driver's run is in another namespace. */
 function runOfDriver(
   driver: RunDriver | undefined,
   namespace: string,

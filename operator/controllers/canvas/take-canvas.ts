@@ -1,3 +1,6 @@
+// Turns a batch of messages from a canvas queue into runs. Each canvas is stored as a Workflow object or as a CanvasRun
+// in Redis, or is rejected with a result for its client. A message is removed only after its run is stored, and the
+// run's name derives from the message id, so a crash neither loses nor duplicates a canvas.
 import { setImmediate as turnOfOthers } from 'node:timers/promises';
 import { cutText } from '#core/base/cut-text.ts';
 import { limits } from '#core/base/limits.ts';
@@ -26,39 +29,42 @@ import { sendingRunsOf } from './sending-runs.ts';
 import { withTemplate } from './with-template.ts';
 
 /**
- * With `Waits` the message stays in its queue until more workers have said how clients send its tasks, or for the next
- * call. With `NoRoom` it stays until the engine has room.
+ * What happened to a message. `Workflow` means that its run is stored, with or without a Workflow object. With `Waits`
+ * it stays in its queue until more workers have reported their task options, or until the next call. With `NoRoom` it
+ * stays until the engine has capacity.
  */
 export type Taken = 'Workflow' | 'Ended' | 'Waits' | 'NoRoom';
 
 export interface Intake extends CanvasPorts {
   readonly deps: ControllerDeps;
   /**
-   * Names of Workflows whose message is still in the queue, because the broker failed. They are not made again, even if
-   * somebody has deleted them since.
+   * Names of stored runs whose message is still in the queue because the broker failed. They are not created again,
+   * even if somebody has deleted them since.
    */
   readonly made: Set<string>;
-  /** Names of Workflows that the API server may have made without saying so. Their canvases must not begin without them. */
+  /**
+   * Names of Workflows whose create request may have succeeded without a response. Their canvases must not start as
+   * CanvasRuns instead.
+   */
   readonly tried: Set<string>;
-  /** The warnings that TaskQueues have shown for canvases without a Workflow. */
+  /** The warnings that have already been recorded as Events of TaskQueues, for canvases without a Workflow. */
   readonly noted: Set<string>;
   /**
-   * The queue's `places` for Workflows are counted down. Without one, a run that is promised a Workflow begins before it
-   * has that. While the engine is full, only small canvases are taken.
+   * The remaining capacity. `places` is the queue's quota of Workflows, and is decremented. At zero, a run that is
+   * promised a Workflow starts as a CanvasRun. While the engine is full, only small canvases are taken.
    */
   readonly left: { places: number; readonly isEngineFull: boolean };
 }
 
-/** A message of this length may take long to read, so everything else that the operator does gets its turn before. */
+/** A message longer than this may be slow to parse, so the event loop gets to run other work first. */
 const longMessage = 16 * 1024;
-/** Warnings may differ from canvas to canvas, and must not cost a write for each. */
+/**
+ * Maximum number of distinct warnings of one kind for a queue. They may differ for each canvas, and each costs a write.
+ */
 const mostNotes = 20;
 const longestWhy = 900;
 
-/**
- * Takes messages of a queue for canvases. A message leaves the queue only after its run is stored, and the run's
- * name follows from the message's id. So a crash in between makes neither none nor two.
- */
+/** Takes the given messages of a canvas queue, and returns what happened to each. */
 export async function takeCanvases(
   queue: TaskQueue,
   waiting: readonly WaitingMessage[],
@@ -79,7 +85,7 @@ export async function takeCanvases(
     return end === undefined ? 'Workflow' : 'Ended';
   };
   const taking = waiting.map((message, at) => take(readings[at], message));
-  // After a failure the next pass reads the same messages, and must not meet this one.
+  // After a failure the next pass reads the same messages, so this pass must have finished completely.
   await Promise.allSettled(taking);
   return Promise.all(taking);
 }
@@ -90,7 +96,7 @@ async function tellEnd(id: string, end: CanvasEnd, place: StorePlace, ports: Can
   if (end.status === 'FAILURE') warnOfRefusal(id, end, place);
 }
 
-/** Reads the first messages, as many as may be taken together. */
+/** Parses the first messages, as many as fit in one batch. */
 async function readSome(
   waiting: readonly WaitingMessage[],
   place: Parameters<typeof readInformed>[1],
@@ -103,7 +109,7 @@ async function readSome(
     const reading = await readInformed(message, place);
     readings.push(reading);
     if (reading?.is !== 'Workflow') continue;
-    // Room is counted before each call, and short messages may unpack to large canvases.
+    // Capacity is computed only before each call, and short messages may decompress to large canvases.
     largeBytes += largeBytesOf(reading.wanted);
     if (largeBytes >= limits.sentCanvasBytes || (isEngineFull && reading.small === undefined)) break;
   }
@@ -119,7 +125,7 @@ interface Place {
 
 type StorePlace = Place & Pick<Intake, 'tried' | 'noted' | 'left'> & { readonly text: string };
 
-/** Undefined if the run is stored, and the end of the canvas if it can have none. */
+/** Undefined if the run is stored. Otherwise the rejection of the canvas, or `NoRoom` if the engine is full. */
 type Kept = CanvasEnd | 'NoRoom' | undefined;
 
 async function keep(reading: Wanted, place: StorePlace): Promise<Kept> {
@@ -127,14 +133,14 @@ async function keep(reading: Wanted, place: StorePlace): Promise<Kept> {
   return reading.call === undefined ? store(reading, place) : storeFromTemplate(reading, reading.call, place);
 }
 
-/** Stores the run in Redis or as an object. */
+/** Stores the run as a Workflow object, or in Redis as a CanvasRun. */
 async function store(read: Wanted, place: StorePlace): Promise<Kept> {
   const { queue, deps, left, text } = place;
   const isPromised = isPromisedWorkflow(read, queue);
   const isWanted = isPromised && takePlace(keyOf(read.wanted), place);
   const reading = markedIfInner(read, isWanted, place);
   const { wanted, notes, apart, small } = reading;
-  // A message may be read again when the run that began without a Workflow has ended.
+  // A message may be read again after its run has already started and ended as a CanvasRun.
   if (isWanted && apart === undefined)
     return (await deps.objectless.knows(queue, wanted.metadata.name)) ? undefined : create(reading, place);
   if (hasWorkflow(keyOf(wanted), deps)) return takenName(reading.id, place);
@@ -154,7 +160,10 @@ function hasWorkflow(key: string, { reflectors: { workflows } }: ControllerDeps)
   return workflows.get(key) !== undefined || workflows.expected.list().some((each) => keyOf(each) === key);
 }
 
-/** Small canvases never wait in their queue, so their senders are not looked up. */
+/**
+ * Marks a canvas that a task of a live run has sent. Small canvases never wait in their queue, so their parents are not
+ * looked up.
+ */
 function markedIfInner(reading: Wanted, isWanted: boolean, { queue, deps, text }: StorePlace): Wanted {
   const isPlain = reading.small !== undefined && !isWanted;
   if (isPlain || sendingRunsOf(text, queue.metadata.namespace, deps).length === 0) return reading;
@@ -165,7 +174,7 @@ function isPromisedWorkflow({ call, isTooLarge = false }: Wanted, { spec }: Task
   return spec.canvases?.workflowAfter === undefined || isTooLarge || call !== undefined;
 }
 
-/** An earlier pass may have made it, from a template that has changed since. */
+/** If the template fails, an earlier pass may still have created the Workflow, before the template changed. */
 async function storeFromTemplate(reading: Wanted, call: TemplateCall, place: StorePlace): Promise<Kept> {
   const { queue, deps } = place;
   const wanted = await withTemplate(reading.wanted, call, deps);
@@ -181,7 +190,10 @@ function warnOnce(notes: readonly string[], { queue, deps, noted }: Place & Pick
   recordNotes({ resource: resources.taskQueues, regarding: queue }, news, deps);
 }
 
-/** Many clients never read a result, and a refused canvas has no Workflow that would show it. */
+/**
+ * Logs a rejected canvas and records an Event. Many clients never read a result, and there is no Workflow that would
+ * show it.
+ */
 function warnOfRefusal(
   id: string,
   { exception }: CanvasEnd,
@@ -196,14 +208,14 @@ function warnOfRefusal(
   });
 }
 
-/** Remembers the text, unless it is known or there are too many of its kind. */
+/** Records the text and returns true, unless it was seen before or there are too many of its kind. */
 function isNews(noted: Set<string>, kind: string, text: string): boolean {
   if (noted.has(kind + text) || [...noted].filter((each) => each.startsWith(kind)).length >= mostNotes) return false;
   noted.add(kind + text);
   return true;
 }
 
-/** Creates the Workflow, if a pass before has not done so. Resolves to the end of the canvas if it can have none. */
+/** Creates the Workflow unless an earlier pass has done so. Resolves to the rejection if it cannot be created. */
 async function create(
   { id, wanted, notes }: Wanted,
   { queue, deps, tried }: StorePlace,
@@ -222,7 +234,7 @@ async function create(
   }
 }
 
-/** A Workflow of this name counts only if it was made for this very id. */
+/** Accepts an existing Workflow of this name only if it was created for this task id. */
 async function takenName(id: string, { queue, deps }: Place): Promise<CanvasEnd | undefined> {
   const name = { namespace: queue.metadata.namespace, name: workflowNameOf(id) };
   const found = await readObject<Workflow>(deps.client, resources.workflows, name);
@@ -234,8 +246,8 @@ async function takenName(id: string, { queue, deps }: Place): Promise<CanvasEnd 
 }
 
 /**
- * Whether the API server would refuse this object again. A missing right or an exhausted quota is no fault of the canvas,
- * which then waits.
+ * Whether the API server would reject this object again. A missing permission or an exhausted quota is not the canvas's
+ * fault, so the canvas then waits.
  */
 function isRefusal({ code, message, isNamespaceGoing }: KubeError): boolean {
   if (code === 'Invalid') return true;
@@ -252,7 +264,7 @@ interface Unreadable {
   readonly error: DecodeError;
 }
 
-/** Its client is told if the message at least says its id. */
+/** Dead-letters a message that cannot be decoded. Its client gets a failure if the message at least has an id. */
 async function refuseUnreadable(ports: CanvasPorts, { waiting, error }: Unreadable): Promise<Taken> {
   const id = idIn(waiting.text);
   if (id !== undefined) await storeEnd(id, canvasFailure(error.message), ports);

@@ -1,30 +1,35 @@
+// Decides when Celery workers are queried for the options that their app declares for its tasks, such as the queue and
+// priority, and how long a sent canvas waits for workers that have not replied.
 import type { DeclaredAnswer } from '#io/brokers/declared-tasks.ts';
 
-/** Workers are asked again after this time. */
+/** Maximum age of the workers' cached reply. */
 const freshMs = 30_000;
-/** They are asked about a task that none of them has named at most this often. */
+/** Minimum interval between queries about a task that no worker has declared. */
 const againMs = 1_000;
-/** A worker with the pool `solo` may be silent for hours, while it runs a task. Canvases do not wait so long. */
+/**
+ * How long canvases wait for a worker's reply. A worker with the `solo` pool may not reply for hours while it runs a
+ * task.
+ */
 export const patienceMs = 30_000;
 const mostNames = 10_000;
 
-/** Asks the workers, unless they answered less than `maxAgeMs` ago. */
+/** Queries the workers, unless they replied less than `maxAgeMs` ago. */
 export type AskForOptions = (maxAgeMs: number) => Promise<DeclaredAnswer>;
 
-/** What was read with an answer of the workers. `undeclared`: the tasks that the answer lacks. */
+/** The result of parsing a canvas with the workers' reply. `undeclared` has the tasks that the reply lacks. */
 interface ReadWith {
   readonly undeclared: readonly string[];
 }
 
 export interface Informed<T> {
   readonly reading: T;
-  /** How many workers have not answered, if one of them may know an undeclared task. */
+  /** How many workers have not replied, if one of them may know an undeclared task. */
   readonly silent: number;
 }
 
 /**
- * Reads canvases with the options that the workers of a broker declare for their tasks. If a worker has not answered, a canvas
- * with an undeclared task waits. Each task makes canvases wait once, for `patienceMs` at most.
+ * Parses canvases with the task options that the workers of a broker declare. While a worker has not replied, a canvas
+ * with an undeclared task waits. Each task makes canvases wait once, for at most `patienceMs`.
  */
 export class TaskOptions {
   readonly #nowMs: () => number;

@@ -1,14 +1,16 @@
+// When a Celery client calls a WorkflowTemplate by name, this stores the headers of the call in an annotation of the
+// Workflow, and reads them back.
 import { z } from 'zod';
 import { isPythonJson } from '#core/base/python-json.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { TemplateCaller } from '#core/canvas/sent.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 
-/** In base64, so that `kubectl describe` does not print a token that stands in a header. */
+/** The value is base64, so that `kubectl describe` does not print a token that a header contains. */
 const headersAnnotation = 'arpeggio.dev/celery-headers';
 const headersSchema = z.record(z.string(), z.string().refine(isPythonJson));
 
-/** The Workflow of a template that a client called by name, with the headers of that call. */
+/** Adds the headers of the client's call to the Workflow. */
 export function withCaller(workflow: KubeObject, { headers }: TemplateCaller): KubeObject {
   if (headers === undefined) return workflow;
   const { metadata } = workflow;

@@ -7,8 +7,8 @@ import { readTemplate } from '../workflow-template/read-template.ts';
 import { canvasFailure, type CanvasEnd } from './read-canvas.ts';
 
 /**
- * The Workflow for a template that a Celery client called by name, with the copy of the template in it. A missing
- * template fails at once, because the client waits.
+ * Copies the WorkflowTemplate that a Celery client called by name into the spec of the new Workflow. A missing or
+ * invalid template fails the call immediately, because the client is waiting.
  */
 export async function withTemplate(
   wanted: KubeObject,

@@ -1,11 +1,13 @@
+// Detects jumps of the wall clock, so that the CronWorkflow controller can recompute its timers.
 import type { ScheduleDeps } from './schedule-deps.ts';
 
 const compareEveryMs = 600_000;
 const toleratedMs = 1_000;
 
 /**
- * Reports when the clock has moved against the timers: it was corrected, or the machine has slept. Timers that were set
- * for a time of the clock are then wrong. Returns a function that ends this.
+ * Calls `onJump` when the wall clock has moved relative to the monotonic timers, because it was corrected or the
+ * machine was suspended. Timers that were set for a wall-clock time are then wrong. Returns a function that stops the
+ * check.
  */
 export function onClockJump({ nowMs, timers }: ScheduleDeps, jumped: () => void): () => void {
   let aheadMs = nowMs() - timers.nowMs();

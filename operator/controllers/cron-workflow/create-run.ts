@@ -1,3 +1,5 @@
+// Creates the Workflow for one scheduled time of a CronWorkflow. It is idempotent: a retry finds the Workflow that an
+// earlier try created.
 import { cutText } from '#core/base/cut-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
@@ -20,8 +22,8 @@ type Created = Result<Workflow, ScheduleState>;
 const refused = (message: string): Created => fail({ reason: 'Refused', message: cutText(message, 1_000) } as const);
 
 /**
- * Creates the Workflow of a run, or finds the one that an earlier try has left. It does not begin before the status of
- * the schedule lists it. Throws a `KubeError` that may pass.
+ * The Workflow does not start until the status of the CronWorkflow lists it. Throws a `KubeError` if the failure may be
+ * transient.
  */
 export async function createRun(
   client: KubeClient,

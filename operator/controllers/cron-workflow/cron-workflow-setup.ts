@@ -1,3 +1,5 @@
+// Creates the CronWorkflow controller, and subscribes it to changes of CronWorkflows, their Workflows and templates,
+// and the clock.
 import { keyOf } from '#io/kube/object.ts';
 import { templateGroup } from '../../observed/object-groups.ts';
 import type { Share } from '../../shares/share.ts';
@@ -8,12 +10,12 @@ import { OwnedWorkflows } from './owned-workflows.ts';
 import type { ScheduleDeps } from './schedule-deps.ts';
 
 /**
- * How many schedules are reconciled at once. With so few, schedules that are all due take a small share of the
- * connections to the API server, and create Workflows no faster than those are begun.
+ * How many CronWorkflows are reconciled concurrently. It is low so that schedules that are all due use few of the
+ * connections to the API server, and create Workflows no faster than those can start.
  */
 const concurrency = 2;
 
-/** The controller of schedules, with the events that wake it. */
+/** Creates the controller and the subscriptions that trigger it. */
 export function createCronWorkflowController(deps: ScheduleDeps): ControllerSetup {
   const { cronWorkflows, workflows, workflowTemplates } = deps.reflectors;
   const { share } = deps;
@@ -23,7 +25,7 @@ export function createCronWorkflowController(deps: ScheduleDeps): ControllerSetu
     controller: new CronWorkflowController(deps, owned),
     concurrency,
     wire: (running) => {
-      // No schedule is looked at before all its Workflows are known.
+      // All Workflows of a schedule must be indexed before it is reconciled.
       const noteAll = (namespaces: Pick<Share, 'has'>): void => {
         for (const object of workflows.list())
           if (namespaces.has(object.metadata.namespace)) owned.note({ key: keyOf(object), object });

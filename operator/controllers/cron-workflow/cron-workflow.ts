@@ -1,3 +1,5 @@
+// The CronWorkflow controller. Each reconcile creates the Workflow that is due, writes status, cancels runs that are
+// replaced and deletes those beyond the history limits. `decideSchedule` makes the decisions.
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { decideSchedule, withStarted } from '#core/schedules/decide-schedule.ts';
@@ -14,13 +16,15 @@ import type { ScheduleDeps } from './schedule-deps.ts';
 import { ScheduleReadings } from './schedule-readings.ts';
 import { recordSkips, scheduleStatus } from './schedule-status.ts';
 
-/** A timer of Node that is set for more than 24 days fires at once. */
+/** Maximum delay until the next reconcile. A Node timer that is set for more than 24 days fires immediately. */
 const longestRestMs = 7 * 86_400_000;
 const refusedAgainMs = 15_000;
-/** A lowered history limit takes several passes, so that schedules take turns. */
+/**
+ * Maximum number of Workflows deleted in one reconcile, so that a lowered history limit does not delay other schedules.
+ */
 const deletionsPerPass = 10;
 
-/** Starts the runs of schedules. All that it must remember is in their status. */
+/** Starts the runs of CronWorkflows. All state that must survive a restart is in their status. */
 export class CronWorkflowController implements Controller {
   readonly name = 'cron-workflow';
   readonly #deps: ScheduleDeps;
@@ -63,7 +67,7 @@ export class CronWorkflowController implements Controller {
     let facts = { ...read, schedule, runs, nowMs: this.#deps.nowMs() };
     let decision = decideSchedule(facts);
     if (decision.skipsFor !== undefined) {
-      // A skip cannot be undone, and the local copy may show a run that has ended.
+      // A skip cannot be undone, and the watch cache may still show a run as active that has ended.
       facts = { ...facts, runs: await this.#owned.afresh(runs, decision.skipsFor) };
       decision = decideSchedule(facts);
     }

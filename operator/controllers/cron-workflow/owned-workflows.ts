@@ -1,3 +1,5 @@
+// An index of the Workflows that each CronWorkflow has created. The watch updates it, and the CronWorkflow controller
+// reads it.
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { OwnedRuns } from '#core/schedules/ended-runs.ts';
@@ -8,18 +10,18 @@ import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import type { ScheduleDeps } from './schedule-deps.ts';
 
-/** Knows the Workflows of each schedule, by the key of the schedule. */
+/** The Workflows of each schedule, by the key of the schedule. */
 export class OwnedWorkflows {
   readonly #deps: ScheduleDeps;
   readonly #present = new Map<string, Map<string, Workflow>>();
-  /** A Workflow with a short `ttlAfterFinished` may be gone before its schedule has noted how it ended. */
+  /** A Workflow with a short `ttlAfterFinished` may be deleted before its schedule has recorded its outcome. */
   readonly #deleted = new Map<string, Workflow[]>();
 
   constructor(deps: ScheduleDeps) {
     this.#deps = deps;
   }
 
-  /** Takes note of a change. Returns the keys of the schedules that it concerns. */
+  /** Applies a watch event. Returns the keys of the schedules that need to be reconciled. */
   note({ object, previous }: Change<Workflow>): readonly string[] {
     const [before, after] = [previous, object].map((each) => each && ownerKeyOf(each));
     if (before !== undefined && previous !== undefined) this.#remove(before, previous, object === undefined);
@@ -39,7 +41,10 @@ export class OwnedWorkflows {
     if (isDeleted) this.#deleted.set(key, [...(this.#deleted.get(key) ?? []), workflow]);
   }
 
-  /** A run that the local copy lacks may be too new for it, so the API server is asked. */
+  /**
+   * Returns the schedule's runs. An active run that the watch cache lacks may be too new, so it is read from the API
+   * server.
+   */
   async of(schedule: CronWorkflow): Promise<OwnedRuns> {
     const { namespace, uid } = schedule.metadata;
     const active = schedule.status?.active ?? [];
@@ -65,7 +70,7 @@ export class OwnedWorkflows {
     return deleted;
   }
 
-  /** The same runs, with some of them read from the API server. */
+  /** Returns the same runs, with those in `stale` read again from the API server. */
   async afresh({ present, deleted }: OwnedRuns, doubted: readonly Workflow[]): Promise<OwnedRuns> {
     const kept = present.filter((workflow) => !doubted.includes(workflow));
     for (const { metadata } of doubted) {
@@ -85,7 +90,7 @@ function ownerKeyOf(workflow: Workflow): string | undefined {
   return run && `${workflow.metadata.namespace}/${run.schedule.name}`;
 }
 
-/** What a schedule needs to know of a Workflow. The many changes while it runs are not part of it. */
+/** The fields of a Workflow that matter to its schedule. They leave out the many changes while it runs. */
 function progressOf(workflow: Workflow | undefined): string {
   return `${workflow?.metadata.uid} ${workflow?.metadata.deletionTimestamp} ${workflow?.status?.finishedAt}`;
 }

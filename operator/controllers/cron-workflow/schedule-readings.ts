@@ -12,7 +12,10 @@ export interface ReadSchedule extends Pick<ScheduleFacts, 'reading' | 'obstacle'
   readonly template: WorkflowTemplate | undefined;
 }
 
-/** Checks the spec of each schedule, and its template, once for each version of the two. */
+/**
+ * A cache of parsed CronWorkflows. It validates the spec of each, and its WorkflowTemplate, once for each generation of
+ * the two.
+ */
 export class ScheduleReadings {
   readonly #templates: ScheduleDeps['reflectors']['workflowTemplates'];
   readonly #known = new Map<string, ReadSchedule & { readonly version: string }>();

@@ -1,3 +1,4 @@
+// Builds the status of a CronWorkflow from the controller's decision, and records Events for skipped runs.
 import { defined } from '#core/base/defined.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
@@ -9,7 +10,7 @@ import { timeZoneEdition } from '#io/process/time-zone-edition.ts';
 import { buildConditions, secondsTime } from '../../conditions/condition-list.ts';
 import type { ScheduleDeps } from './schedule-deps.ts';
 
-/** With these a run can begin, or the user asked that none does. */
+/** The reasons for which `Ready` is true: a run can start, or the user has asked that none does. */
 const readyReasons: ReadonlySet<string> = new Set([
   'Scheduled',
   'Waiting',
@@ -19,7 +20,7 @@ const readyReasons: ReadonlySet<string> = new Set([
   'Suspended',
 ]);
 
-/** The whole status after a decision. */
+/** The complete status after a decision. */
 export function scheduleStatus(
   schedule: CronWorkflow,
   { status, state }: Pick<ScheduleDecision, 'status' | 'state'>,
@@ -39,7 +40,7 @@ export function scheduleStatus(
   };
 }
 
-/** Records an event for each reason for which a written status counts more skipped times. */
+/** Records an Event for each skip reason whose count has grown in the status that was just written. */
 export function recordSkips(
   { events }: ScheduleDeps,
   before: CronWorkflow,

@@ -1,3 +1,5 @@
+// When the `connection` or `queueName` of a TaskQueue changes, tasks may be left behind in the old broker queue. This
+// module counts them for `status.movedFrom`.
 import { defined } from '#core/base/defined.ts';
 import { mostFormerPlaces, type TaskQueue, type TaskQueueStatus } from '#core/resources/task-queue.ts';
 import { secondsTime } from '../../conditions/condition-list.ts';
@@ -8,14 +10,16 @@ import type { ControllerDeps } from '../controller-deps.ts';
 export type FormerPlace = NonNullable<TaskQueueStatus['movedFrom']>[number];
 type Deps = Pick<ControllerDeps, 'connections' | 'reflectors' | 'nowMs'>;
 
-/** How often the messages in a former place are counted. */
+/** How often the messages in a former location are counted. */
 export const countAgainMs = 5_000;
-/** An empty place is watched for as long as old pods drain by default, because they may still hand messages back. */
+/**
+ * How long an empty location is still watched. Old pods drain this long by default, and may requeue messages meanwhile.
+ */
 const watchedMs = 3_600_000;
 
 /**
- * The places that a queue had before its `connection` or `queueName` changed, with the tasks that wait there. Pools
- * follow the queue, so nobody takes those. A place is forgotten when a TaskQueue names it again, or its Secret is gone.
+ * Returns the queue's former locations, with the number of tasks that wait in each. Pools follow the TaskQueue, so no
+ * worker takes those tasks. A location is dropped when a TaskQueue names it again, or its Secret is deleted.
  */
 export async function findFormerPlaces(queue: TaskQueue, deps: Deps): Promise<readonly FormerPlace[]> {
   const { connection, queueName, movedFrom = [] } = queue.status ?? {};

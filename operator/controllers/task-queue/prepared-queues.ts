@@ -1,3 +1,5 @@
+// Declares the queue of each TaskQueue in brokers such as RabbitMQ, which lose a message that is sent to a missing
+// queue. The TaskQueue controller calls it in each reconcile.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { defined } from '#core/base/defined.ts';
 import { errorText } from '#core/base/error-text.ts';
@@ -6,11 +8,14 @@ import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { wireNameOf } from '../../observed/routed-queue.ts';
 
-/** A queue that differs may be deleted and made again between two readings of the depths. */
+/**
+ * How often a queue with mismatched arguments is checked again. It may be deleted and recreated between two depth
+ * readings.
+ */
 export const compareAgainMs = 30_000;
 
 interface Prepared {
-  /** As JSON. */
+  /** The queue declaration, as JSON. */
   readonly wish: string;
   readonly difference: string | undefined;
   readonly atMs: number;
@@ -19,13 +24,16 @@ interface Prepared {
 type Surroundings = Pick<ControllerDeps, 'connections' | 'depths' | 'nowMs'>;
 
 /**
- * Makes the queues of TaskQueues in a broker that loses a message to a missing queue. Each queue is made once for
- * each connection that is opened, and again if somebody has deleted it or the TaskQueue wishes it otherwise.
+ * Declares each queue once for each connection that is opened, and again if it was deleted or its TaskQueue has
+ * changed.
  */
 export class PreparedQueues {
   readonly #prepared = new WeakMap<OpenConnection, Map<string, Prepared>>();
 
-  /** Resolves to the reason why there is no queue; undefined if there is one, or if the broker needs none. */
+  /**
+   * Resolves to the reason why the queue could not be declared. Undefined if it exists, or if the broker needs no
+   * declaration.
+   */
   async prepare(
     queue: TaskQueue,
     { connections, depths, nowMs }: Surroundings,
@@ -51,7 +59,7 @@ export class PreparedQueues {
     }
   }
 
-  /** How the queue differed from its TaskQueue when it was last prepared. */
+  /** How the queue's arguments differed from its TaskQueue when it was last declared. */
   differenceOf({ metadata, spec }: TaskQueue, { connections }: Pick<Surroundings, 'connections'>): string | undefined {
     const state = connections.get({ namespace: metadata.namespace, name: spec.connection });
     return state.state === 'Ready' ? this.#prepared.get(state.connection)?.get(metadata.name)?.difference : undefined;

@@ -1,3 +1,5 @@
+// Helpers for the status of a TaskQueue that depend on its kind of broker and on what the broker's management API
+// reports.
 import type { Condition } from '#core/resources/condition.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Verdict } from '../../conditions/condition-list.ts';
@@ -6,7 +8,9 @@ import type { ConnectionState } from '../../connections/connection-state.ts';
 import type { BrokerFacts } from '../../depths/broker-facts.ts';
 import { wireNameOf } from '../../observed/routed-queue.ts';
 
-/** The condition MessagesKept. Undefined if the broker never drops messages or is not known, or there is no answer yet. */
+/**
+ * The `MessagesKept` condition. Undefined if the broker never drops messages, is not connected, or has not replied yet.
+ */
 export function messagesKeptOf(
   queue: TaskQueue,
   state: ConnectionState,
@@ -24,7 +28,7 @@ export function messagesKeptOf(
   return facts === undefined ? undefined : judge({ state: 'Known', facts });
 }
 
-/** The conditions in the queue's status, without those that its broker or its spec no longer has. */
+/** The conditions in the queue's status, without those that no longer apply to its broker or spec. */
 export function withoutOutdated({ spec, status }: TaskQueue, state: ConnectionState): readonly Condition[] {
   const isOutdated: Readonly<Record<string, boolean>> = {
     MessagesKept: state.state === 'Ready' && !state.connection.broker.traits.mayDropWaiting,
@@ -34,7 +38,7 @@ export function withoutOutdated({ spec, status }: TaskQueue, state: ConnectionSt
   return (status?.conditions ?? []).filter(({ type }) => isOutdated[type] !== true);
 }
 
-/** How many messages of a queue are with workers that Redis has no record of. */
+/** How many messages of a queue are held by workers that have no in-flight record in Redis. */
 export function countElsewhere(told: BrokerFacts | undefined, queueName: string): number {
   return told === undefined || 'unavailable' in told ? 0 : (told.elsewhere.get(queueName) ?? 0);
 }

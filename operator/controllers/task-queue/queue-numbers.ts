@@ -1,3 +1,5 @@
+// Computes the counts and rates in the status of a TaskQueue, such as waiting, in-flight, scheduled and dead messages,
+// from the latest depth reading.
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
 import { rateText } from '#core/traffic/queue-flow.ts';
@@ -11,7 +13,7 @@ type Counted = Omit<TaskQueueStatus, 'observedGeneration' | 'conditions' | 'queu
 
 export interface QueueSeen {
   readonly reading: DepthReading | undefined;
-  /** Messages at workers that Redis has no record of. */
+  /** Messages held by workers that have no in-flight record in Redis. */
   readonly elsewhere: number;
   readonly hold?: CanvasHold | undefined;
   readonly flow: ShownFlow;
@@ -19,7 +21,7 @@ export interface QueueSeen {
   readonly nowMs: number;
 }
 
-/** The numbers in the status of a queue. Unknown ones are left out, never shown as zero. */
+/** Returns the numeric fields of the status. Unknown values are omitted, never shown as zero. */
 export function numbersOf({ spec }: TaskQueue, queueName: string, seen: QueueSeen): Counted {
   const { reading, flow, nowMs } = seen;
   const { handedOut, elsewhere } = outOfQueue(seen);
@@ -34,7 +36,7 @@ export function numbersOf({ spec }: TaskQueue, queueName: string, seen: QueueSee
     workers: flow.workers,
     ...linesIn(reading, queueName, spec),
   });
-  // The operator takes canvases itself, and does not count them.
+  // The operator takes canvases itself and does not count them, so a canvas queue has no rates.
   const isCounted = spec.canvases === undefined && elsewhere === 0;
   return { waiting: waiting + handedOut, held, ...others, ...(isCounted ? movingOf(flow, nowMs) : {}) };
 }
@@ -46,25 +48,25 @@ function linesIn({ lines }: DepthReading, queueName: string, { unique = [] }: Ta
   const separated = separatedTasks(unique, depth);
   return {
     ...defined({ parked, startable, merged: unique.length > 0 ? merged : undefined }),
-    // `keyed` grows with every message, which alone is not worth a write.
+    // `keyed` grows with every message, which alone does not justify a status write.
     ...(missingKey > 0 ? defined({ missingKey, keyed }) : {}),
     ...(separated.length > 0 ? { separatedByHeader: separated } : {}),
   };
 }
 
-/** Canvases that RabbitMQ has handed to the operator still wait. */
+/** Canvases that RabbitMQ has delivered to the operator, but that have not started, still count as waiting. */
 function outOfQueue({ hold, elsewhere }: QueueSeen): { readonly handedOut: number; readonly elsewhere: number } {
   const handedOut = hold?.handedOut ?? 0;
   return { handedOut, elsewhere: Math.max(0, elsewhere - handedOut) };
 }
 
-/** The tasks for which Workflows keep a timer, and the messages in the schedule. */
+/** The tasks for which Workflows keep a timer, plus the messages in the schedule. */
 function scheduledIn({ scheduled, schedule }: DepthReading, queueName: string): number | undefined {
   const ofWorkflows = countIn(scheduled, queueName);
   return ofWorkflows === undefined ? undefined : ofWorkflows + (schedule?.counts.get(queueName) ?? 0);
 }
 
-/** A queue without any is missing in the map. */
+/** A queue with a count of zero is absent from the map. */
 function countIn(counts: ReadonlyMap<string, number> | undefined, queueName: string): number | undefined {
   return counts === undefined ? undefined : (counts.get(queueName) ?? 0);
 }

@@ -1,3 +1,5 @@
+// Writes the traffic rules of TaskQueues, such as `paused`, `maxInFlight` and the rate limit, to the Redis where
+// workers read them. It also removes the rules of TaskQueues that were deleted.
 import { errorText } from '#core/base/error-text.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
@@ -12,13 +14,13 @@ import type { ControllerDeps } from '../controller-deps.ts';
 
 type Surroundings = Pick<ControllerDeps, 'connections' | 'depths' | 'reflectors'>;
 
-/** The readings that were searched for rules without a TaskQueue. One search serves all queues of the connection. */
+/** The readings that have been searched for orphaned rules. One search serves all queues of the connection. */
 const searched = new WeakSet<object>();
 
 /**
- * Stores the rules of a TaskQueue where workers read them, unless they are there. Rules of TaskQueues that are gone are
- * removed. Resolves to the reason if that failed. After `Stored`, call it again when the broker was read anew: it may
- * have lost them before anybody saw them there.
+ * Stores the rules of a TaskQueue if they differ from the stored ones, and removes orphaned rules. Resolves to the
+ * reason if that failed. After `Stored`, call it again with the next reading, because the broker may lose the rules
+ * before any reading has shown them.
  */
 export async function storeRules(
   queue: TaskQueue,
@@ -44,8 +46,8 @@ export async function storeRules(
 }
 
 /**
- * Removes the rules of a TaskQueue that was deleted or renamed. Its neighbours would do it (`changedRules`), but the
- * change does not wake them.
+ * Removes the rules of a TaskQueue that was deleted or renamed. Reconciling another queue of the connection would do it
+ * too (`changedRules`), but this change does not trigger that.
  */
 export async function dropRules(
   deleted: TaskQueue,
@@ -59,11 +61,11 @@ export async function dropRules(
   await state.connection.broker.setRules(new Map([[name, undefined]])).catch(() => undefined);
 }
 
-/** The rules that differ from those that workers keep. */
+/** Returns the rules that differ from the stored ones. Undefined as a value means that the rules must be removed. */
 export function changedRules(
   queue: TaskQueue,
   { rules: stored = new Map() }: Pick<DepthReading, 'rules'>,
-  /** Whether any namespace has a TaskQueue with this wire name. Namespaces may share a broker. */
+  /** Whether any namespace has a TaskQueue with this broker queue name. Namespaces may share a broker. */
   hasQueue: (name: string) => boolean,
 ): Map<string, TrafficRules | undefined> {
   const name = wireNameOf(queue);
@@ -80,7 +82,10 @@ function areStored(wanted: TrafficRules | undefined, stored: StoredRules | undef
   return (stored?.text ?? '') === (storedText(wanted) ?? '') && stored?.keptFailures === wanted?.keptFailures;
 }
 
-/** Whether an older TaskQueue names the same queue of the same broker, through whatever connection. That one has the say. */
+/**
+ * Whether an older TaskQueue names the same queue of the same broker, through any connection. The older one sets the
+ * rules.
+ */
 function hasOlderNamesake(queue: TaskQueue, place: string, deps: Surroundings): boolean {
   return deps.reflectors.taskQueues.group(namesakeGroup(wireNameOf(queue))).some((other) => {
     if (!isLive(other) || !isOlder(other, queue)) return false;

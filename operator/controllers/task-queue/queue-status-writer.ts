@@ -1,3 +1,5 @@
+// Writes the status of TaskQueues, and throttles the writes so that constantly changing depths and rates do not load
+// the API server.
 import { isSameJson } from '#core/base/same-json.ts';
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
@@ -8,18 +10,18 @@ import type { Requeue } from '../../control/controller.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
-/** The shortest time between two writes of queue depths. People read them, and they do not look more often. */
+/** Minimum interval between two writes of queue depths. They are for people, who do not need them more often. */
 const QUIET_MS = 2_000;
-/** How often a change of rates and of the oldest wait is worth a write of its own. */
+/** Minimum interval between writes in which only the rates or the oldest wait have changed. */
 const RENEW_MS = 60_000;
-/** After this time there are rates to show. */
+/** How long until the first rates are available. */
 const FIRST_RATE_MS = 12_000;
 const NO_RATE = rateText(0);
 const SAME_MOMENT_MS = 2_000;
 
 /**
- * Writes what is seen of a queue. Rates and the oldest wait change all the time, so they are renewed together with other
- * news, when they become known, and by themselves once a minute at most.
+ * Rates and the oldest wait change constantly. They are written together with other changes, when they first become
+ * known, and otherwise at most once a minute.
  */
 export class QueueStatusWriter {
   readonly #writer: StatusWriter<TaskQueue>;
@@ -37,7 +39,7 @@ export class QueueStatusWriter {
     this.#nowMs = nowMs;
   }
 
-  /** Returns when to look at the queue again although nothing else happens. Throws what `StatusWriter.write` throws. */
+  /** Returns when to reconcile the queue again if nothing else happens. Throws what `StatusWriter.write` throws. */
   async write(queue: TaskQueue, seen: TaskQueueStatus): Promise<Requeue | undefined> {
     const { status: shown = {} } = queue;
     const next = { ...seen, ...sameSince(shown, seen) };
@@ -51,7 +53,7 @@ export class QueueStatusWriter {
     this.#renewedAtMs.delete(key);
   }
 
-  /** How long a status has to wait in which only moving numbers are new. */
+  /** How long to delay a status in which only the rates or the oldest wait have changed. */
   #waitMs(key: string, shown: TaskQueueStatus, next: TaskQueueStatus): number {
     if (isAlike(shown, next)) return 0;
     const nowMs = this.#nowMs();
@@ -63,13 +65,13 @@ export class QueueStatusWriter {
   }
 }
 
-/** Rates change while nothing happens, until they are 0. */
+/** Rates keep changing while nothing happens, until they reach 0. */
 function lookAgain({ rateIn, rateOut }: TaskQueueStatus): Requeue | undefined {
   if (rateIn === undefined) return { requeueAfterMs: FIRST_RATE_MS };
   return rateIn === NO_RATE && rateOut === NO_RATE ? undefined : { requeueAfterMs: RENEW_MS };
 }
 
-/** The same moment may be read a little differently. */
+/** Keeps the current `oldestSince` if the new one differs only by measurement noise. */
 function sameSince(shown: TaskQueueStatus, next: TaskQueueStatus): Pick<TaskQueueStatus, 'oldestSince'> {
   const [before, after] = [shown, next].map(({ oldestSince }) => Date.parse(oldestSince ?? ''));
   const isSame = Math.abs((before ?? Number.NaN) - (after ?? Number.NaN)) <= SAME_MOMENT_MS;

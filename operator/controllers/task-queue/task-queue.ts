@@ -1,3 +1,5 @@
+// The TaskQueue controller. It declares the queue in the broker, stores its traffic rules for workers, and writes its
+// conditions and message counts to status.
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
 import { findRouteConflict } from '#core/routing/route-conflicts.ts';
@@ -28,12 +30,12 @@ import { storeRules } from './queue-rules.ts';
 import { QueueStatusWriter } from './queue-status-writer.ts';
 import { wakeQueues } from './wake-queues.ts';
 
-/** How soon to try again to make a queue. */
+/** How long until a failure to declare a queue or store its rules is retried. */
 const prepareAgainMs = 5_000;
-/** How soon to see whether the rules of a queue are where they were stored. */
+/** How long until it is verified that the stored rules are still there. */
 const lookAgainMs = 2_000;
 
-/** Shows for every TaskQueue whether it can be used, and how many messages it has. */
+/** Creates the controller and the subscriptions that trigger it. */
 export function createTaskQueueController(deps: ControllerDeps): ControllerSetup {
   const { reflectors, depths, timers } = deps;
   const { taskQueues } = reflectors;
@@ -71,7 +73,7 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
   };
 }
 
-/** What a reconciliation has learnt from the brokers. */
+/** What a reconcile has learned from the brokers. */
 interface Found {
   readonly stored: ConnectionFailure | 'Stored' | undefined;
   readonly difference: string | undefined;
@@ -169,7 +171,7 @@ function headerWarningsOf(queue: TaskQueue, { depths, reflectors }: ControllerDe
   return findHeaderWarnings(spec, lines?.get(wireNameOf(queue)), outdated?.metadata.name);
 }
 
-/** What the broker last told about the queue. */
+/** The facts that come from the latest depth reading. */
 function readFactsOf(
   queue: TaskQueue,
   { depths, reflectors }: Pick<ControllerDeps, 'depths' | 'reflectors'>,
@@ -185,20 +187,20 @@ function readFactsOf(
   };
 }
 
-/** An older TaskQueue with the same name on the wire. */
+/** An older TaskQueue with the same queue name in the broker. */
 function namesakeOf(queue: TaskQueue, { reflectors }: Pick<ControllerDeps, 'reflectors'>): TaskQueue | undefined {
   const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
   return queuesOnWire(reflectors, ref, wireNameOf(queue)).find((other) => isLive(other) && isOlder(other, queue));
 }
 
-/** The first WorkerPool that serves a queue for canvases. */
+/** The first WorkerPool that wrongly serves a canvas queue. */
 function intruderOf({ spec, metadata }: TaskQueue, { reflectors }: ControllerDeps): Pick<TaskQueueFacts, 'intruder'> {
   if (spec.canvases === undefined) return {};
   const intruder = poolsNaming(reflectors, metadata.namespace, [metadata.name]).find(isLive);
   return intruder === undefined ? {} : { intruder: intruder.metadata.name };
 }
 
-/** The first pool of Celery workers that serves a queue with a weight, on a broker where they cannot keep it. */
+/** The first Celery pool that serves a queue with a weight, on a broker where Celery cannot apply weights. */
 function weightlessOf(
   { spec, metadata }: TaskQueue,
   state: ConnectionState,
@@ -212,7 +214,10 @@ function weightlessOf(
   return pool === undefined ? {} : { ignoresWeight: { pool: pool.metadata.name, brokerName } };
 }
 
-/** Why no worker takes the waiting messages. Until the queue has been watched for long enough, its status holds. */
+/**
+ * Why no worker takes the waiting messages. Until the queue has been observed long enough, its current status says
+ * whether it is stalled.
+ */
 function stallOf(queue: TaskQueue, deps: ControllerDeps): Pick<TaskQueueFacts, 'isUnserved' | 'brokenPool'> {
   const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
   const onWire = { ref, queueName: wireNameOf(queue) };

@@ -1,3 +1,5 @@
+// The subscriptions of the TaskQueue controller. They enqueue a TaskQueue for reconciliation when its spec, connection,
+// depth, pools or related queues change.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -10,7 +12,7 @@ import { queuesOf, queuesOnWire, wireNameOf } from '../../observed/routed-queue.
 import type { ControllerDeps } from '../controller-deps.ts';
 import { dropRules } from './queue-rules.ts';
 
-/** Has TaskQueues looked at whenever something may have changed for them. Returns functions that end this. */
+/** Subscribes to every change that affects a TaskQueue. Returns the functions that unsubscribe. */
 export function wakeQueues(
   running: RunningController,
   deps: ControllerDeps & { readonly flows: QueueFlows },
@@ -65,7 +67,7 @@ function enqueueOnWire(
   for (const name of queues) for (const queue of queuesOnWire(reflectors, ref, name)) running.enqueue(keyOf(queue));
 }
 
-/** The conditions of a queue depend on the pools that serve it or one of its namesakes. */
+/** The conditions of a queue depend on the pools that serve it, or another TaskQueue for the same broker queue. */
 function enqueueServed(deps: ControllerDeps, running: RunningController, { metadata, spec }: WorkerPool): void {
   for (const name of spec.queues) {
     const queue = deps.reflectors.taskQueues.get(`${metadata.namespace}/${name}`);
@@ -76,8 +78,9 @@ function enqueueServed(deps: ControllerDeps, running: RunningController, { metad
 }
 
 /**
- * A queue's routes and wire name are compared with those of the others in its namespace. In other namespaces, a
- * TaskQueue may name the same queue of a shared broker, and the older one sets the rules.
+ * The index groups of the TaskQueues that a change affects. A queue's routes and broker queue name are compared with
+ * those of the others in its namespace. In other namespaces, a TaskQueue may name the same queue of a shared broker,
+ * and the older one sets the rules.
  */
 function neighbourGroups(queue: TaskQueue | undefined): readonly string[] {
   return queue === undefined ? [] : [namesakeGroup(wireNameOf(queue)), ...routeGroups(queue)];

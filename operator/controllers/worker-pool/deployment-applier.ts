@@ -1,3 +1,5 @@
+// Applies the Deployment of a WorkerPool, or of its beat, with server-side apply. It skips writes that would change
+// nothing, never overwrites a newer version, and leaves a Deployment of another owner alone.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { owningLabels } from '#core/resources/worker-labels.ts';
@@ -13,7 +15,7 @@ import { droppedFields } from '../../desired/dropped-fields.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 
 /**
- * The Deployment after the last apply. While the desired text and the Deployment stay the same, there is nothing to
+ * What was last applied. While the desired JSON and the Deployment's generation stay the same, there is nothing to
  * apply.
  */
 interface Applied {
@@ -23,16 +25,13 @@ interface Applied {
 }
 
 /**
- * No Deployment has this resource version. An apply with it creates a Deployment if there is none. If somebody else has
- * just created one, the apply fails with `Conflict`: that Deployment may have pods that the desired state does not
- * consider.
+ * A resource version that no Deployment has. An apply with it creates the Deployment if there is none. If somebody else
+ * has just created one, the apply fails with `Conflict`, because that Deployment may have pods that the desired state
+ * did not consider.
  */
 const ofNone = '1';
 
-/**
- * Applies the Deployment of one pool, but only if that changes something: the desired state is new, or somebody else changed the
- * Deployment.
- */
+/** Applies one Deployment when the desired state is new, or somebody else has changed the Deployment. */
 export class DeploymentApplier {
   readonly #client: KubeClient;
   readonly #deployments: Reflector<Deployment>;
@@ -44,8 +43,8 @@ export class DeploymentApplier {
   }
 
   /**
-   * The Deployment of a pool. If the local copy lacks it, the API server is asked: the watch may not have reported it
-   * yet.
+   * Returns the Deployment. If the watch cache lacks it, it is read from the API server, because the watch may not have
+   * reported it yet.
    */
   async find(key: string): Promise<Deployment | undefined> {
     return (
@@ -75,7 +74,10 @@ export class DeploymentApplier {
     }
   }
 
-  /** A dry run asks first, because pods would start from the template before we saw what it lacks. */
+  /**
+   * Scales to zero if the API server drops fields of the pod template. A dry run checks that first, because pods would
+   * otherwise start from the incomplete template.
+   */
   async #stopIfDropped(desired: Deployment, existing: Deployment | undefined): Promise<PoolProblem | undefined> {
     const tried = await applyObject<Deployment>(this.#client, resources.deployments, over(existing, desired), {
       isDryRun: true,
@@ -100,13 +102,13 @@ export class DeploymentApplier {
   }
 }
 
-/** The desired state with the resource version that it was computed from, so that it cannot overwrite a newer one. */
+/** Adds the resource version that the desired state was computed from, so that it cannot overwrite a newer one. */
 function over(existing: Deployment | undefined, desired: KubeObject): KubeObject {
   const { resourceVersion = ofNone } = existing?.metadata ?? {};
   return { ...desired, metadata: { ...desired.metadata, resourceVersion } };
 }
 
-/** A Deployment that comes back from a backup has lost its owner, and still has the labels of its pool. */
+/** A Deployment that was restored from a backup has lost its owner reference, but still has the labels of its pool. */
 function isOfPool(
   { metadata: { labels, ownerReferences = [] } }: Deployment,
   desired: KubeObject,

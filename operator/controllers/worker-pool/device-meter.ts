@@ -1,3 +1,4 @@
+// Measures how long the accelerators (such as GPUs) of a WorkerPool's pods were busy and idle, for `status.deviceTime`.
 import type { DeviceTime } from '#core/resources/device-time.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import {
@@ -16,38 +17,41 @@ import { secondsTime } from '../../conditions/condition-list.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
 import { heldSinceMs, holdsNode } from '../../observed/pod-facts.ts';
 
-/** How often the status gets new numbers while pods hold devices. */
+/** How often the totals in status are updated while pods hold devices. */
 const writeEveryMs = 5 * 60_000;
-/** A worker that is killed takes its sum with it, so the work since the last look is lost. */
+/**
+ * How often the workers' reports are sampled. A killed worker loses its total, so its work since the last sample is
+ * lost.
+ */
 const lookEveryMs = 10_000;
 
 interface Meter {
   readonly sinceMs: number;
-  /** What earlier operators have counted, and the time of pods that have gone. */
+  /** What earlier operators have counted, plus the time of pods that no longer exist. */
   readonly closed: DeviceSeconds;
   /** The pods that held devices at `atMs`, by UID. */
   readonly accounts: ReadonlyMap<string, DeviceAccount>;
   readonly atMs: number;
-  /** What the status shows. */
+  /** The totals that status shows. */
   readonly shown: DeviceTime;
   readonly shownAtMs: number;
 }
 
-/** What is known of a pool's pods now. */
+/** The current state of a pool's pods. */
 interface SeenPods {
   readonly pods: readonly Pod[];
-  /** What workers report. Absent while unknown. */
+  /** The workers' leases, which contain their reports. Absent while unknown. */
   readonly leases?: readonly WorkerLease[];
 }
 
 /**
- * Adds up for how long the devices of one pool were busy and idle. The next operator continues from the status. The time
- * since then is unknown to it, except for the work of pods that began in that time.
+ * The device time of one pool. A new leader continues from the totals in status. It counts the time since they were
+ * written as unknown, except for the work of pods that started in that time.
  */
 export class DeviceMeter {
   #meter: Meter | undefined;
 
-  /** Returns what the status should show. Undefined for pools that never had an accelerator. */
+  /** Takes a sample, and returns the totals for status. Undefined for a pool that never had an accelerator. */
   look(pool: WorkerPool, { pods, leases }: SeenPods, nowMs: number): DeviceTime | undefined {
     const { accelerator } = pool.spec;
     if (accelerator === undefined) return pool.status?.deviceTime;
@@ -63,7 +67,7 @@ export class DeviceMeter {
       }),
     );
     const gone = [...earlier].filter(([uid]) => !accounts.has(uid)).map(([, account]) => account);
-    // Without pods there is nothing to write. A write just as the first one comes would mark it as counted.
+    // Without pods there is nothing to write. A write just as the first pod appears would mark that pod as counted.
     const shownAtMs = earlier.size === 0 ? nowMs : known.shownAtMs;
     const next = { ...known, closed: sumOf(known.closed, gone), accounts, atMs: nowMs, shownAtMs };
     const isDue = accounts.size === 0 ? gone.length > 0 : nowMs - shownAtMs >= writeEveryMs;
@@ -71,7 +75,7 @@ export class DeviceMeter {
     return this.#meter.shown;
   }
 
-  /** When to look although nothing else happens. */
+  /** When the next sample is due. */
   lookAgainAtMs(): number | undefined {
     const meter = this.#meter;
     if (meter === undefined || meter.accounts.size === 0) return undefined;
@@ -79,13 +83,13 @@ export class DeviceMeter {
   }
 }
 
-/** A worker of version 0.1.0 tells only how many messages it has. A pod without a worker runs nothing. */
+/** A worker of version 0.1.0 reports only how many messages it holds. A pod without a worker runs nothing. */
 function reportOf(lease: WorkerLease | undefined): DeviceReport {
   if (lease === undefined) return { slots: 0, running: 0 };
   return { slots: lease.slots, running: lease.done?.running ?? lease.busy, workedMs: lease.done?.workedMs };
 }
 
-/** Continues from the status. What pods held since it was written, no operator has seen. */
+/** Initializes the meter from status. No operator has observed the pods since that was written. */
 function begin(
   { status }: WorkerPool,
   { holders, count }: { readonly holders: readonly Pod[]; readonly count: number },

@@ -1,3 +1,5 @@
+// Decides whether a WorkerPool is really idle or only between two tasks. It counts as idle after ten seconds without
+// work.
 import { sumDemand } from '#core/scaling/demand.ts';
 import type { PoolObservation } from './pool-observation.ts';
 
@@ -6,15 +8,18 @@ const idleAfterMs = 10_000;
 type Seen = Pick<PoolObservation, 'currentReplicas' | 'demand' | 'lastTaskAtMs' | 'tooOldFor'>;
 
 /**
- * Tells a pool that is idle from one that is between two tasks. A single reading cannot: it shows no work between the
- * steps of a chain, nor in the moment in which an older launcher has taken a message and not yet noted it.
+ * A single reading cannot tell: it shows no work between the steps of a chain, nor just after an older launcher has
+ * taken a message and before it has recorded that.
  */
 export class LastingIdleness {
-  /** Since when no look has found work. */
+  /** Since when no reading has shown work. */
   #sinceMs: number | undefined;
   #idleAtMs: number | undefined;
 
-  /** Whether its pods have something to do, or just had. In doubt they have. Pods that are too old for a queue do not work. */
+  /**
+   * Whether the pool's pods have work or just had some. True if the demand is unknown, and false if the workers are too
+   * old for one of their queues.
+   */
   isWorking({ currentReplicas, demand, lastTaskAtMs = -Infinity, tooOldFor }: Seen, nowMs: number): boolean {
     this.#idleAtMs = undefined;
     if (currentReplicas === 0 || tooOldFor !== undefined) return false;
@@ -25,7 +30,7 @@ export class LastingIdleness {
     return nowMs < idleAtMs;
   }
 
-  /** When the pool is idle if nothing happens. Undefined if it has work, or is idle already. */
+  /** When the pool becomes idle if nothing happens. Undefined if it has work, or is already idle. */
   lookAgainAtMs(nowMs: number): number | undefined {
     return (this.#idleAtMs ?? 0) > nowMs ? this.#idleAtMs : undefined;
   }

@@ -1,3 +1,4 @@
+// Patches the annotations of worker pods, and backs off in namespaces where the operator is not allowed to.
 import { annotateObject, type AnnotationPatch } from '#io/kube/annotate.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
@@ -5,16 +6,17 @@ import type { Pod } from '../../observed/observed-objects.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
 /**
- * How long no annotation is tried in a namespace after a refusal. A busy pool would otherwise ask many times a second.
+ * How long no patch is tried in a namespace after one was rejected. A busy pool would otherwise try many times a
+ * second.
  */
 const refusedRestMs = 60_000;
 
 type Deps = Pick<ControllerDeps, 'client' | 'reflectors' | 'log' | 'nowMs'>;
 
-/** Annotates pods, where the operator has the right to. */
+/** Annotates pods on a best-effort basis. */
 export class PodAnnotator {
   readonly #deps: Deps;
-  /** The time of the last refusal, by namespace. */
+  /** The time of the last rejection, by namespace. */
   readonly #refusedAtMs = new Map<string, number>();
   #hasToldOfRefusal = false;
 
@@ -23,8 +25,8 @@ export class PodAnnotator {
   }
 
   /**
-   * Skips annotations that are refused for good, by missing rights or by an admission rule. The log says so once, and
-   * the pool works without them. Throws `KubeError` for errors that may pass.
+   * Skips a patch that is rejected permanently, by RBAC or an admission rule. That is logged once, and the pool works
+   * without the annotations. Throws `KubeError` for transient errors.
    */
   async annotate(pod: Pod, annotations: AnnotationPatch): Promise<void> {
     const { client, reflectors, log, nowMs } = this.#deps;

@@ -1,3 +1,5 @@
+// Annotates each worker pod as busy or idle, so that the Cluster Autoscaler and Karpenter remove only nodes whose
+// workers run no tasks.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { continuedSpell, decideNote, type EvictionNote, type Spell } from '#core/scaling/node-removal.ts';
 import type { AnnotationPatch } from '#io/kube/annotate.ts';
@@ -6,22 +8,21 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import type { PodAnnotator } from './pod-annotator.ts';
 
 /**
- * Kubernetes' Cluster Autoscaler removes half-empty nodes with their pods, but no node with a pod that has `false`
- * here.
+ * The Cluster Autoscaler removes underused nodes with their pods, but never a node with a pod that has `false` here.
  */
 const safeToEvictAnnotation = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 
-/** Karpenter knows only this one, and has no word for a pod that may go. */
+/** Karpenter reads only this annotation, and has none that marks a pod as evictable. */
 const doNotDisruptAnnotation = 'karpenter.sh/do-not-disrupt';
 
 /**
- * Notes on each pod of one pool whether it runs tasks, for programs that remove nodes. Without a note no node would ever be
- * removed, since worker pods have an `emptyDir`.
+ * Maintains the annotations on the pods of one pool. Without them no node would ever be removed, because worker pods
+ * have an `emptyDir`.
  */
 export class PodNotes {
   readonly #annotator: PodAnnotator;
   readonly #log: ControllerDeps['log'];
-  /** By pod UID. */
+  /** Each pod's current busy or idle period, by pod UID. */
   #spells: ReadonlyMap<string, Spell> = new Map();
 
   constructor(annotator: PodAnnotator, log: ControllerDeps['log']) {
@@ -30,7 +31,7 @@ export class PodNotes {
   }
 
   /**
-   * Writes the notes that are due for the pool's pods, if it is known what the pods do. Resolves to the time when more
+   * Writes the annotations that are due, if the state of the pool's workers is known. Resolves to the time when more
    * may be due.
    */
   async note(
@@ -43,7 +44,7 @@ export class PodNotes {
       workers.map(({ uid, held }) => [uid, continuedSpell(this.#spells.get(uid), held > 0, nowMs)] as const),
     );
     this.#spells = spells;
-    // A pool that sets it for all its pods keeps it as it is.
+    // If the pool sets this annotation for all its pods, it is left unchanged.
     const tellsKarpenter = spec.podAnnotations?.[doNotDisruptAnnotation] === undefined;
     const due = workers.map((pod) => {
       const spell = spells.get(pod.uid);
@@ -56,7 +57,7 @@ export class PodNotes {
     return later.length === 0 ? undefined : Math.min(...later);
   }
 
-  /** Does not throw: a note that could not be written is due again at the next reconciliation. */
+  /** Does not throw: an annotation that could not be written is due again in the next reconcile. */
   async #write({ object, cost }: WorkerPod, note: EvictionNote, tellsKarpenter: boolean): Promise<void> {
     const forKarpenter = tellsKarpenter ? { [doNotDisruptAnnotation]: note === 'Busy' ? 'true' : null } : {};
     try {
@@ -67,13 +68,15 @@ export class PodNotes {
   }
 }
 
-/** A busy pod also gets a deletion cost, so that a removal of pods, in a rollout for example, begins with idle ones. */
+/** A busy pod also gets a deletion cost, so that Kubernetes removes idle pods first, for example in a rollout. */
 function annotationsOf(note: EvictionNote, cost: number): AnnotationPatch {
   if (note === 'Busy') return { [safeToEvictAnnotation]: 'false', [deletionCostAnnotation]: String(Math.max(1, cost)) };
   return { [safeToEvictAnnotation]: 'true', ...(cost > 0 ? { [deletionCostAnnotation]: null } : {}) };
 }
 
-/** A pod that an older operator noted as busy lacks the word for Karpenter. */
+/**
+ * Reads the state from a pod's annotations. A pod that an older operator marked as busy lacks the one for Karpenter.
+ */
 function notedOf({ object }: WorkerPod, tellsKarpenter: boolean): EvictionNote | undefined {
   const { [safeToEvictAnnotation]: said, [doNotDisruptAnnotation]: kept } = object.metadata.annotations ?? {};
   if (said === 'true') return 'Idle';

@@ -1,3 +1,5 @@
+// Measures how long the pods of a WorkerPool take from creation until their worker can run tasks. The result is
+// `status.podStart`, which `startAhead` uses.
 import type { PodStart } from '#core/resources/start-ahead.ts';
 import { withPodStart } from '#core/scaling/pod-start.ts';
 import type { PoolObservation } from './pool-observation.ts';
@@ -5,15 +7,15 @@ import type { PoolObservation } from './pool-observation.ts';
 type SeenPods = Pick<PoolObservation, 'pods' | 'reporting' | 'loading'>;
 
 /**
- * Measures how long the pods of one pool take from their creation until their worker can begin tasks. It leaves out pods
- * whose whole start this operator has not seen, and those that crashed on the way.
+ * The start times of one pool's pods. It ignores pods whose whole start this operator did not observe, and those that
+ * crashed while starting.
  */
 export class PodStarts {
-  /** By pod name: when it was first seen, or undefined if it is not being measured. */
+  /** When each pod was first seen, by name. The value is undefined for a pod that is not being measured. */
   #pods: ReadonlyMap<string, number | undefined> | undefined;
   #measured: PodStart | undefined;
 
-  /** Returns the times so far. They continue those that the status shows. */
+  /** Returns the start times measured so far, continuing from those in status. */
   look(shown: PodStart | undefined, seen: SeenPods, nowMs: number): PodStart | undefined {
     const { pods, reporting } = seen;
     const next = new Map<string, number | undefined>();

@@ -1,3 +1,5 @@
+// Implements `autoscaling.startAhead` for one WorkerPool: it adds pods for predicted work to the autoscaler's decision,
+// so that they are ready when the work arrives. `planAhead` makes the predictions.
 import type { AheadStatus } from '#core/resources/start-ahead.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { noForecast, type ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
@@ -13,7 +15,7 @@ import { startAheadMsOf, type Forecasts } from '../../forecast/forecasts.ts';
 import type { PoolObservation } from './pool-observation.ts';
 import type { ScalingMemory } from './scaling-memory.ts';
 
-/** How soon to look whether the status lists a new guess. */
+/** How soon to check whether status lists a new prediction. */
 const listedSoonMs = 250;
 
 export interface AheadDeps {
@@ -22,7 +24,7 @@ export interface AheadDeps {
   readonly telemetry?: Telemetry | undefined;
 }
 
-/** What one reconciliation knows before it decides. */
+/** What one reconcile knows before it decides. */
 export interface AheadFacts {
   readonly pool: WorkerPool;
   readonly spec: ScalingSpec;
@@ -33,14 +35,17 @@ export interface AheadFacts {
 }
 
 /**
- * Adds the pods for expected work to the verdicts of one pool. A guess starts pods only once the status lists it, so the
- * next operator knows how much of `startAhead` is left. Pods that got no work go without the pool's delays.
+ * A prediction starts pods only once status lists it, so that the next leader knows how much of `startAhead` remains.
+ * Pods that got no work are removed without the pool's scale-down delays.
  */
 export class PoolAhead {
   readonly #deps: AheadDeps;
   readonly #scaling: ScalingMemory;
   #guesses: readonly Guess[] | undefined;
-  /** The pods that the pool has only because of guesses. Those of an ended guess count until they are gone. */
+  /**
+   * The number of pods that exist only because of predictions. Those of an ended prediction count until they are
+   * removed.
+   */
   #pods = 0;
   #work = { tasks: 0, taken: Infinity, cameAtMs: -Infinity };
 
@@ -49,7 +54,7 @@ export class PoolAhead {
     this.#scaling = scaling;
   }
 
-  /** Undefined while there is nothing to show. */
+  /** The value of `status.ahead`. Undefined while there is nothing to show. */
   get status(): AheadStatus | undefined {
     const guesses = this.#guesses ?? [];
     return this.#pods === 0 && guesses.length === 0
@@ -63,7 +68,7 @@ export class PoolAhead {
     const spec = pool.spec.paused === true ? 'Paused' : facts.spec;
     const usual = this.#scaling.decide(spec, { ...seen, ahead: this.#pods }, nowMs);
     const isOff = startAheadMsOf(pool) === 0 && known.length === 0 && this.#pods === 0;
-    // While the demand is unknown no pod comes or goes. The time of the guesses runs on.
+    // While the demand is unknown, no pod is added or removed. The predictions keep aging.
     if (isOff || seen.demand === undefined) return usual;
     const plan = this.#plan(facts, usual.replicas, known);
     this.#guesses = plan.guesses;
@@ -97,7 +102,10 @@ export class PoolAhead {
     return plan;
   }
 
-  /** A short task may come and go between two readings. The count of taken messages still shows it. */
+  /**
+   * Records when work last arrived. A short task may start and finish between two readings, but the count of taken
+   * messages still shows it.
+   */
   #noteWork({ demand, outlook }: PoolObservation, nowMs: number) {
     const [tasks, taken] = [demand === undefined ? 0 : sumDemand(demand), outlook?.takenEver ?? Infinity];
     const hasCome = tasks > this.#work.tasks || (taken > this.#work.taken && taken < Infinity);
@@ -106,7 +114,7 @@ export class PoolAhead {
   }
 }
 
-/** One entry for each pod that is held for a step which its run still expects. That run pays for the idle time. */
+/** One entry for each pod that is held for a step that its run still expects. That run is charged for the idle time. */
 function heldStepsOf(guesses: readonly Guess[], expected: readonly ExpectedWork[]) {
   const steps = new Map(guesses.length === 0 ? [] : expected.map(({ id, step }) => [id, step]));
   return guesses.flatMap(({ id, pods }) => Array.from({ length: pods }, () => steps.get(id) ?? []).flat());

@@ -1,3 +1,5 @@
+// Computes the demand that a WorkerPool scales for. When several pools serve the same queues, the work is divided among
+// them in their order of preference, and a stuck pool's part goes to the others.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { requiredKeyRulesVersion } from '#core/resources/key-rules-version.ts';
@@ -33,15 +35,15 @@ export interface DemandSources {
   readonly reading: DepthReading;
   readonly poolKeyOf: (podUid: string) => string | undefined;
   readonly stuckOf: (poolKey: string) => StuckPods | undefined;
-  /** How long a task of the pool takes. Undefined while unknown. */
+  /** The mean duration of the pool's tasks. Undefined while unknown. */
   readonly taskMsOf: (pool: WorkerPool) => number | undefined;
-  /** The version of the key rules that its workers support. Default: the current one. */
+  /** The version of the key rules that a pool's workers support. Default: the current one. */
   readonly keyRulesVersionOf?: (pool: WorkerPool) => number;
-  /** The part of a queue's messages that is work, where that is not all. */
+  /** The fraction of a queue's messages that is due, for queues in which some wait for a later eta. */
   readonly workShares?: ReadonlyMap<string, number> | undefined;
 }
 
-/** How the spec sets the number of pods. `taskMs`: how long a task of the pool takes, if known. */
+/** Converts a pool's spec to the autoscaler's input. `taskMs` is the mean duration of its tasks, if known. */
 export function scalingSpecOf(pool: WorkerPool, taskMs?: number): ScalingSpec {
   const { spec } = pool;
   const { autoscaling } = spec;
@@ -62,9 +64,9 @@ export function scalingSpecOf(pool: WorkerPool, taskMs?: number): ScalingSpec {
 }
 
 /**
- * The pool's share of the work on its queues; other pools that serve them get the rest. `poolKeyOf` finds the pool of a
- * worker's pod. `stuckOf` tells how many pods run, and how many are asked for, if a pool cannot run more. Undefined
- * while the depth of a queue is not known.
+ * The pool's part of the work on its queues. Other pools that serve them get the rest. `poolKeyOf` finds the pool of a
+ * worker's pod. For a stuck pool, `stuckOf` returns how many pods run and how many are requested. Undefined while the
+ * depth of a queue is unknown.
  */
 export function findDemand(
   own: ServingPool,
@@ -75,7 +77,7 @@ export function findDemand(
   const demand = demands.get(key);
   const shut = own.queues.queueNames.flatMap((queue) => (isShutOut(own, queue, sources) && loads.get(queue)) || []);
   if (demand === undefined || shut.length === 0) return demand;
-  // One pod stays for tasks that its worker cannot take. It shows when the image has become a newer one.
+  // Keep one pod for tasks that its worker is too old to take, so that an updated image is noticed.
   const waiting = Math.max(demand.waiting, shut.some((load) => load.waiting > 0) ? 1 : 0);
   return {
     ...demand,
@@ -84,7 +86,7 @@ export function findDemand(
   };
 }
 
-/** How much of the work that is expected on each of its queues concerns the pool, by `queueKey`. */
+/** How much of the predicted work on each of its queues falls to this pool, by `queueKey`. */
 export function findRooms(
   own: ServingPool,
   pools: readonly ServingPool[],
@@ -111,13 +113,13 @@ export function findRooms(
 
 const noDemand: Demand = { waiting: 0, held: 0, inFlight: 0 };
 
-/** Whether the workers of a pool are too old for the rules of a queue. */
+/** Whether the workers of a pool are too old for the key rules of a queue. */
 export function isShutOut(serving: ServingPool, queue: string, { reading, keyRulesVersionOf }: DemandSources): boolean {
   const rules = keyedQueues(reading).get(queue);
   return rules !== undefined && (keyRulesVersionOf?.(serving.pool) ?? Infinity) < requiredKeyRulesVersion(rules);
 }
 
-/** The pools that share work with this one, in their order, and what each gets. */
+/** The pools that share work with this one, in order of preference, and the demand of each. */
 function divide(own: ServingPool, pools: readonly ServingPool[], sources: DemandSources) {
   const { reading, poolKeyOf, stuckOf, taskMsOf, workShares = new Map<string, number>() } = sources;
   const connection = connectionKeyOf(own.queues.ref);

@@ -1,3 +1,5 @@
+// The first step of reconciling a WorkerPool: collects its queues, pods, demand and workers' reports from the
+// operator's in-memory caches into one snapshot. It makes no requests.
 import { defined } from '#core/base/defined.ts';
 import type { Result } from '#core/base/result.ts';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
@@ -31,28 +33,28 @@ export interface PoolObservation {
   /** Absent when the queues have no common connection. */
   readonly connection?: ConnectionState;
   readonly deployment?: Deployment;
-  /** The number of pods that the Deployment asks for now. */
+  /** The current `spec.replicas` of the Deployment. */
   readonly currentReplicas: number;
   readonly pods: readonly PodFacts[];
   /** The names of the pods whose workers report to the broker. Absent while unknown. */
   readonly reporting?: ReadonlySet<string>;
-  /** Those among them whose processes cannot begin a task yet. */
+  /** The reporting pods whose processes cannot start a task yet. */
   readonly loading?: ReadonlySet<string>;
-  /** What its Celery workers told about their settings. Absent while none has. */
+  /** The concerns that its Celery workers have reported about their settings. Absent until one has reported. */
   readonly concerns?: Concerns;
-  /** Absent while unknown. */
+  /** The work that the pool should scale for. Absent while unknown. */
   readonly demand?: Demand;
   /** Its live pods with the number of tasks that each has claimed. Absent while unknown. */
   readonly workers?: readonly WorkerPod[];
-  /** The capacity of its workers. Absent while unknown. */
+  /** The busy and free slots of its workers. Absent while unknown. */
   readonly slots?: { readonly busy: number; readonly free: number };
-  /** What the workers of its connection report. Absent while unknown. */
+  /** The leases of all workers of its connection. Absent while unknown. */
   readonly leases?: readonly WorkerLease[];
-  /** Capacity of its pods that no task may use at present. Absent when there is none. */
+  /** The slots of its pods that no task may use at present. Absent if there are none. */
   readonly closedSlots?: number;
   /** When one of its pods last had a task. Absent if this operator has seen none. */
   readonly lastTaskAtMs?: number;
-  /** The wire name of a queue whose rules by key its workers do not know. */
+  /** The broker name of a queue whose `perKey` or `unique` rules the pool's workers are too old to support. */
   readonly tooOldFor?: string;
   /** The version of the key rules that its workers support. Absent if it is the current one. */
   readonly keyRulesVersion?: number;
@@ -61,23 +63,23 @@ export interface PoolObservation {
   readonly outlook?: PoolOutlook;
 }
 
-/** What a pool needs to know beside the forecast. */
+/** What `startAhead` needs to know besides the forecast. */
 interface PoolOutlook {
   readonly rooms: ReadonlyMap<string, QueueRoom>;
   /** How many messages workers have taken from its queues so far. */
   readonly takenEver: number;
-  /** Whether the operator has taken over all runs of the connection. */
+  /** Whether the operator has loaded all runs of the connection. */
   readonly areRunsKnown: boolean;
 }
 
 type Deps = Pick<ControllerDeps, 'reflectors' | 'connections' | 'depths' | 'stuckPools' | 'askedPools' | 'config'> & {
   readonly taskTimes: Pick<TaskTimes, 'meanOf'>;
   readonly lastTasks: Pick<LastTasks, 'atMsOf'>;
-  /** What `UnsortedQueues` found for the pool. */
+  /** The fraction of each queue's messages that is due, as `UnsortedQueues` estimates it. */
   readonly workShares?: ReadonlyMap<string, number>;
 };
 
-/** Collects all that a decision about the pool needs. Everything is in memory, so this makes no request. */
+/** Collects everything that a decision about the pool needs. */
 export function observePool(pool: WorkerPool, deployment: Deployment | undefined, deps: Deps): PoolObservation {
   const { reflectors } = deps;
   const key = keyOf(pool);
@@ -166,7 +168,7 @@ function outlookOf(own: ServingPool, rivals: readonly ServingPool[], sources: De
   };
 }
 
-/** A task that the other pools do not know needs a worker of this pool, and so does a question about its routes. */
+/** Demands one pod, for a task that the other pools do not know or for a query about the app's routes. */
 function atLeastOne(demand: Demand | undefined): Demand | undefined {
   return demand === undefined || sumDemand(demand) > 0 ? demand : { ...demand, waiting: 1 };
 }
@@ -176,7 +178,7 @@ function reportingPods(pods: readonly Pod[], leases: readonly WorkerLease[]): Re
   return new Set(pods.filter(({ metadata }) => told.has(metadata.uid ?? '')).map(({ metadata }) => metadata.name));
 }
 
-/** The concerns of all its workers, which differ while pods are being replaced. */
+/** The union of the concerns of all its workers, which differ during a rollout. */
 function concernsOf(
   pods: readonly Pod[],
   { leases }: DepthReading,
@@ -193,22 +195,22 @@ function concernsOf(
 }
 
 /**
- * Undefined while a ready worker has not reported yet: a sum without it would count the unknown as zero. A resting
- * worker has no free capacity.
+ * Undefined while a ready worker has not reported yet, because the sum would count its slots as zero. A cordoned worker
+ * has no free slots.
  */
 function slotsOf(pods: readonly Pod[], { leases, resting }: DepthReading): PoolObservation['slots'] {
   const told = new Map(leases.map((lease) => [lease.podUid, lease]));
   const tellsNothing = (pod: Pod): boolean => podFactsOf(pod).isReady && !told.has(pod.metadata.uid ?? '');
   if (pods.filter(isLivePod).some(tellsNothing)) return undefined;
   const own = pods.flatMap(({ metadata }) => told.get(metadata.uid ?? '') ?? []);
-  // Tasks that a worker keeps for later use no capacity, although its lease counts them.
+  // Tasks that a worker holds for later use no slot, although its lease counts them.
   const busyOf = ({ busy, slots, room = slots }: WorkerLease): number => Math.min(busy, room);
   const busy = own.reduce((sum, lease) => sum + busyOf(lease), 0);
   const working = own.filter(({ podUid }) => resting?.has(podUid) !== true);
   return { busy, free: working.reduce((sum, lease) => sum + (lease.room ?? lease.slots) - busyOf(lease), 0) };
 }
 
-/** A task that may have killed its worker runs alone, whatever the capacity of the pod. */
+/** A suspect, which is a task that may have killed its worker, runs alone and closes the pod's other slots. */
 function closedSlotsOf(pods: readonly Pod[], { leases }: DepthReading): number | undefined {
   const own = new Set(pods.map(({ metadata }) => metadata.uid));
   const closed = leases

@@ -5,18 +5,18 @@ import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import type { PoolObservation } from './pool-observation.ts';
 
-/** What one reconciliation of a pool observed, decided and did. */
+/** What one reconcile of a WorkerPool observed, decided and did. The pool's status is built from it. */
 export interface PoolPass {
   readonly seen: PoolObservation;
   readonly spec: ScalingSpec;
   readonly verdict: ScalingVerdict;
-  /** The number of pods that was asked for in the end. */
+  /** The number of pods that was finally requested. */
   readonly replicas: number;
   /** Why the pool still has more pods than it needs. */
   readonly waitsFor?: ScaleInWait;
-  /** Whether some pods take no more tasks because they are to be removed. */
+  /** Whether some pods are cordoned: they take no more tasks because they are to be removed. */
   readonly hasResting: boolean;
-  /** The Deployment after this reconciliation. */
+  /** The Deployment after this reconcile. */
   readonly deployment?: Deployment;
   readonly podStart?: PodStart;
   readonly ahead?: AheadStatus;

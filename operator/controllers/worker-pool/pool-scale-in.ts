@@ -1,3 +1,5 @@
+// Scales a WorkerPool in without interrupting tasks. It first cordons the surplus workers, so that they take no more
+// tasks, and lets Kubernetes remove a pod only once it is idle.
 import type { ScalingSpec } from '#core/scaling/decide.ts';
 import { planScaleIn, type ScaleInPlan } from '#core/scaling/scale-in.ts';
 import { isOpenToWorkers, type OpenConnection } from '../../connections/connection-state.ts';
@@ -7,21 +9,21 @@ import type { PodAnnotator } from './pod-annotator.ts';
 import type { PoolObservation } from './pool-observation.ts';
 
 /**
- * How long a worker rests, that is, takes no more tasks, unless the operator renews this. After the death of an
- * operator workers therefore soon go on.
+ * How long a cordon lasts unless the operator renews it. If the operator dies, the workers therefore soon take tasks
+ * again.
  */
 const restForMs = 30_000;
 const renewBelowMs = 20_000;
-/** How soon to reconcile a pool with resting pods, to renew their rest or to repeat what they missed. */
+/** How often a pool with cordoned pods is reconciled, to renew the cordons or repeat a command that was missed. */
 export const restLookMs = 5_000;
 
 type Deps = Pick<ControllerDeps, 'log'>;
 
-/** When a pool has too many pods, removes those that have nothing to do. */
+/** Carries out the plan of `planScaleIn` for one pool. */
 export class PoolScaleIn {
   readonly #deps: Deps;
   readonly #annotator: PodAnnotator;
-  /** The pods that were told to take tasks again, until a reading shows that. An older one would call them idle. */
+  /** Pods that were uncordoned, until a reading confirms it. An older reading would still show them as idle. */
   readonly #resumed = new Set<string>();
 
   constructor(deps: Deps, annotator: PodAnnotator) {
@@ -30,9 +32,10 @@ export class PoolScaleIn {
   }
 
   /**
-   * Tells pods to rest or to take tasks again, marks the pods to remove first, and returns how many pods to ask for.
-   * Without knowing what the pods do, or when they cannot be told to rest, no pod is removed. For example, a new operator
-   * knows nothing for a moment, and the pods of a paused pool may be busy. The upper limit of the spec still holds.
+   * Cordons or uncordons pods, sets their deletion costs, and returns how many pods to request.
+   *
+   * No pod is removed while the workers' state is unknown or they cannot be cordoned. For example, a new leader briefly
+   * knows nothing, and the pods of a paused pool may be busy. The spec's maximum still applies.
    */
   async prepare(
     { workers, connection, currentReplicas: replicas }: PoolObservation,
@@ -54,8 +57,8 @@ export class PoolScaleIn {
   }
 
   /**
-   * Does not throw: after a failure the next reconciliation tells the workers again. No pod is removed before it was
-   * seen to rest.
+   * Does not throw: after a failure the next reconcile tries again. No pod is removed before its cordon has been
+   * observed.
    */
   async #tellWhoRests(
     { broker, ref }: OpenConnection,

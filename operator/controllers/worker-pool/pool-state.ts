@@ -1,3 +1,4 @@
+// The in-memory state that the WorkerPool controller keeps for each pool between reconciles.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { resources } from '#io/kube/resource.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
@@ -17,7 +18,7 @@ import { SecretRefresh } from './secret-refresh.ts';
 
 const statusQuietMs = 1_000;
 
-/** Everything that the controller remembers about one pool between two reconciliations. It is dropped with the pool. */
+/** The stateful helpers of one pool. They are dropped when the pool is deleted. */
 export interface PoolState {
   /** The UID of the pool. A later pool of the same name has another one. */
   readonly uid: string;
@@ -32,7 +33,7 @@ export interface PoolState {
   readonly scaling: ScalingMemory;
   readonly podStarts: PodStarts;
   readonly ahead: PoolAhead;
-  /** The latest decisions. The status may not show them yet. */
+  /** The latest scaling decisions. The status may not show them yet. */
   decisions?: Decisions;
   /** Read once, because it cannot change while the pool exists. */
   namespaceUid?: string;

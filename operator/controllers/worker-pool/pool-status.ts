@@ -1,3 +1,4 @@
+// Builds the status of a WorkerPool, including its conditions, from the result of a reconcile. It is pure.
 import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { DeviceTime } from '#core/resources/device-time.ts';
@@ -16,7 +17,7 @@ import type { Deployment } from '../../observed/observed-objects.ts';
 import type { PoolPass } from './pool-pass.ts';
 import type { Decisions } from './scaling-decision.ts';
 
-/** The whole status of a pool. `decisions` are those to show. */
+/** Returns the complete status. `decisions` are the scaling decisions to show. */
 export function buildPoolStatus(
   pool: WorkerPool,
   pass: PoolPass,
@@ -40,19 +41,25 @@ export function buildPoolStatus(
     readyReplicas: readyReplicasOf(pass),
     ...defined({ slots: pass.seen.slots, deviceTime, podStart: shownPodStart(pool, pass), ahead: pass.ahead }),
     ...defined({ keyRulesVersion: pass.seen.keyRulesVersion, continuesCanvases: pass.seen.continuesCanvases }),
-    // The controller of beats writes this field.
+    // The beat controller owns this field.
     ...defined({ beat: status?.beat }),
     ...decisions,
   };
 }
 
-/** While pods do not come, it does not matter why so many were asked for. No other column speaks of the beat. */
+/**
+ * The value of `status.why`. A failing condition comes before the scaling reason, which does not matter while pods
+ * cannot start. So does a problem of the beat, which no other column shows.
+ */
 function whyOf(pool: WorkerPool, conditions: Condition[], { lastDecision }: Decisions): string {
   const [ofBeat] = pool.spec.celery?.beat === undefined ? [] : beatTroubles(pool);
   return shownFault({ status: { conditions } })?.reason ?? ofBeat?.why.cause ?? lastDecision.reason;
 }
 
-/** Without `startAhead` a new time is not worth a write of its own. It waits for the next change of the ready pods. */
+/**
+ * Without `startAhead`, a new start time does not justify its own write. It waits until the number of ready pods
+ * changes.
+ */
 function shownPodStart({ spec, status = {} }: WorkerPool, pass: PoolPass): WorkerPoolStatus['podStart'] {
   const isWritten = spec.autoscaling?.startAhead !== undefined || status.readyReplicas !== readyReplicasOf(pass);
   return isWritten ? pass.podStart : status.podStart;
@@ -95,7 +102,7 @@ export function readyFactsOf(pool: WorkerPool, pass: PoolPass): PoolReadyFacts {
   };
 }
 
-/** Kubernetes also counts pods in which no worker has come online. */
+/** Excludes the pods that Kubernetes counts as ready although their worker has not come online. */
 function readyReplicasOf({ deployment, seen }: PoolPass): number {
   const silent = seen.pods.filter(({ seemsReady }) => seemsReady === true).length;
   return Math.max(0, (deployment?.status?.readyReplicas ?? 0) - silent);

@@ -1,3 +1,5 @@
+// Computes the load of each queue for autoscaling: its waiting, held and in-flight tasks, reduced to what the queue's
+// rate and concurrency limits would let start soon.
 import { defined } from '#core/base/defined.ts';
 import { startingByKey } from '#core/scaling/keyed-demand.ts';
 import type { QueueLoad } from '#core/scaling/share-demand.ts';
@@ -11,7 +13,7 @@ interface LoadSources {
   readonly tasksPerSlotOf: (queue: string) => number;
 }
 
-/** The work that the rules of each queue let begin soon. Queues are left out unless everything about them is known. */
+/** Returns the load of each queue. A queue is omitted unless all its counts are known. */
 export function loadsOf(queueNames: ReadonlySet<string>, sources: LoadSources): ReadonlyMap<string, QueueLoad> {
   const { waiting, held, taken } = sources.reading;
   const loads = new Map<string, { waiting: number; held: number; inFlight: Map<string, number> }>();
@@ -36,12 +38,15 @@ function limited(queue: string, load: QueueLoad, { reading, tasksPerSlotOf }: Lo
   if (rules.byKey === undefined) return startingSoon(load, rules, stored.nextInMs);
   const byKey = startingByKey(load, { rules: rules.byKey, lines, tasksPerSlot: tasksPerSlotOf(queue) });
   const soon = startingSoon(byKey, rules, stored.nextInMs);
-  // Merged messages pass the limits of their queue. A worker also sorts what the operator cannot.
+  // Merged duplicates bypass the limits of their queue, so they need a worker. A worker also parks messages when the
+  // operator cannot.
   const needsOne = lines?.hasMerged === true || (load.waiting > 0 && reading.untended?.has(queue) === true);
   return needsOne ? { ...soon, waiting: Math.max(1, soon.waiting) } : soon;
 }
 
-/** How many expected tasks the rules of a queue let begin at once. They may all have one key. */
+/**
+ * Maximum number of predicted tasks that the rules of a queue would let start at once. They may all have the same key.
+ */
 export function mostStartsOf(reading: DepthReading, queue: string, inFlight: QueueLoad['inFlight']): number {
   const rules = parseRules(reading.rules?.get(queue)?.text ?? '');
   const ofKey = defined({ maxInFlight: rules.byKey?.maxInFlight, everyMs: rules.byKey?.everyMs });

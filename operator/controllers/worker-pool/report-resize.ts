@@ -2,7 +2,10 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { PoolPass } from './pool-pass.ts';
 
-/** Reports that the API server now stores another number of pods for the pool. */
+/**
+ * Counts a scale-up or scale-down of a WorkerPool in the metrics. Call it after the Deployment's replica count has
+ * changed.
+ */
 export function reportResize(
   { metadata }: WorkerPool,
   { deployment, seen, verdict }: PoolPass,

@@ -1,3 +1,5 @@
+// Builds `status.lastDecision` and `status.earlierDecisions` of a WorkerPool, which tell users why the pool has its
+// size and which sizes it had before.
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { EarlierDecision, ScalingDecision } from '#core/resources/scaling-decision.ts';
@@ -9,15 +11,15 @@ import type { PoolPass } from './pool-pass.ts';
 /** The latest decision about the size of a pool, and the sizes that it had before. */
 export interface Decisions {
   readonly lastDecision: ScalingDecision;
-  /** Absent while the pool has had one size only. */
+  /** Absent until the pool's size has changed once. */
   readonly earlierDecisions?: EarlierDecision[];
 }
 
 type Inputs = ScalingDecision['inputs'];
 
 /**
- * Returns the known decision unless the number of pods or the reason differs. A new one records the inputs of this
- * moment. While pods are only being told to rest, no new decision has been made.
+ * Returns the previous decision unless the number of pods or the reason differs. A new decision records the current
+ * inputs. Cordoning pods is not yet a new decision.
  */
 function buildDecision(
   known: ScalingDecision | undefined,
@@ -39,7 +41,7 @@ function buildDecision(
   };
 }
 
-/** The decisions to show after this pass. A decision that only has another reason is no other size. */
+/** Returns the decisions to show after this reconcile. A change of only the reason adds no earlier decision. */
 export function buildDecisions(known: Partial<Decisions> | undefined, pass: PoolPass, nowMs: number): Decisions {
   const { lastDecision: before, earlierDecisions } = known ?? {};
   const lastDecision = buildDecision(before, pass, nowMs);
@@ -54,7 +56,7 @@ function guessedFor(reason: string, ahead: PoolPass['ahead']): string | undefine
   return reason === 'StartAhead' ? guessesText(ahead?.guesses ?? []) : undefined;
 }
 
-/** Pods for other expected work are another decision. */
+/** Pods for different predicted work count as a different decision. */
 function isAlike(
   known: ScalingDecision,
   { replicas, reason, guessed }: Pick<ScalingDecision, 'replicas' | 'reason'> & { guessed: string | undefined },
@@ -62,7 +64,7 @@ function isAlike(
   return known.replicas === replicas && known.reason === reason && (guessed ?? known.message) === known.message;
 }
 
-/** Whether the time that tasks may wait is the same, and their own time is known in both cases or in none. */
+/** Whether `targetWait` is the same, and the task duration is known in both inputs or in neither. */
 function isLikeTarget(one: Inputs, other: Inputs): boolean {
   return one.targetWait === other.targetWait && (one.taskTime === undefined) === (other.taskTime === undefined);
 }
@@ -86,7 +88,7 @@ function explainTarget(spec: ScalingSpec): string | undefined {
   return `a task takes ${taskTime} on average, so a slot begins ${count} within ${targetWait}`;
 }
 
-/** A time that was measured is never shown as none. */
+/** Rounds up, so that a measured time is never shown as zero. */
 function secondsText(ms: number): string {
   return `${Math.ceil(ms) / 1_000}s`;
 }

@@ -1,3 +1,5 @@
+// Runs the pure autoscaling decision (`core/scaling/decide.ts`) for one WorkerPool, and keeps the history that it needs
+// between reconciles.
 import { defined } from '#core/base/defined.ts';
 import {
   decide,
@@ -12,7 +14,7 @@ import type { PoolObservation } from './pool-observation.ts';
 type Seen = Pick<PoolObservation, 'currentReplicas' | 'demand' | 'closedSlots' | 'lastTaskAtMs'> &
   Pick<ScalingObservation, 'ahead' | 'used'>;
 
-/** Remembers how many pods were wanted and asked for in one pool. The next verdict depends on both. */
+/** Remembers how many pods the demand called for and how many were requested. The next verdict depends on both. */
 export class ScalingMemory {
   #history: ScalingHistory | undefined;
   #asked: number | undefined;
@@ -25,13 +27,16 @@ export class ScalingMemory {
       ...defined({ demand, closedSlots, ahead, used, lastTaskAtMs, asked: this.#asked }),
     };
     const verdict = decide(spec, observation, this.#history, nowMs);
-    // Work that was seen counts even if the verdict cannot be applied: the delays run from it. The first history waits
-    // for `noteApplied`, because it begins with the present number of pods, which may be outdated until a write succeeds.
+    // Observed work counts even if the verdict cannot be applied, because the scale-down delays start from it. The
+    // first history is kept only in `noteApplied`, because it starts from the current number of pods, which may be
+    // stale until a write succeeds.
     if (this.#history !== undefined) this.#history = verdict.history;
     return verdict;
   }
 
-  /** `asked`: the number of pods that the Deployment has now. Undefined if it was refused. */
+  /**
+   * Call it after the apply. `requested` is the Deployment's new replica count, or undefined if the apply was rejected.
+   */
   noteApplied({ history }: ScalingVerdict, asked: number | undefined): void {
     this.#history = history;
     if (asked !== undefined) this.#asked = asked;

@@ -1,22 +1,23 @@
+// When a connection Secret changes, this makes the kubelet refresh it in a pool's running pods before they are
+// replaced, so that they can store the results of their last tasks with the new password.
 import { connectionVersionAnnotation } from '../../desired/deployment.ts';
 import type { Deployment, Pod } from '../../observed/observed-objects.ts';
 import type { PodAnnotator } from './pod-annotator.ts';
 
 const refreshAnnotation = 'arpeggio.dev/refreshed-for-connection';
-/** The kubelet needs a fraction of this to write the files. */
+/** How long the rollout waits for the refresh. The kubelet needs a fraction of this to write the files. */
 const refreshMs = 2_000;
 
 interface Seen {
-  /** Of the connection Secret, if the connection is open. */
+  /** The version of the connection Secret, if the connection is open. */
   readonly version: string | undefined;
   readonly deployment: Deployment | undefined;
   readonly pods: readonly Pod[];
 }
 
 /**
- * Gets a changed Secret into the pods of one pool before they are replaced, so that they can store the results of their
- * last tasks with a new password. The kubelet updates a mounted Secret about once a minute, at once when the pod's
- * annotations change, and never again when the pod terminates.
+ * Triggers the refresh by annotating the pods. The kubelet updates a mounted Secret about once a minute, immediately
+ * when the pod's annotations change, and never once the pod is terminating.
  */
 export class SecretRefresh {
   readonly #annotator: PodAnnotator;
@@ -26,12 +27,12 @@ export class SecretRefresh {
     this.#annotator = annotator;
   }
 
-  /** Until then the Deployment has to stay as it is. */
+  /** The time until which the Deployment must not be changed, if a refresh is in progress. */
   waitsUntilMs(nowMs: number): number | undefined {
     return this.#asked !== undefined && this.#asked.untilMs > nowMs ? this.#asked.untilMs : undefined;
   }
 
-  /** Does not throw: a pod that keeps the old Secret gives its tasks up when it is refused. */
+  /** Does not throw: a pod that keeps the old Secret gives up its tasks when its password is rejected. */
   async ask({ version, deployment, pods }: Seen, nowMs: () => number): Promise<void> {
     const known = versionOf(deployment);
     if (version === undefined || known === undefined || [known, this.#asked?.version].includes(version)) return;
@@ -43,7 +44,7 @@ export class SecretRefresh {
   }
 }
 
-/** The version of the Secret that the pods of a Deployment were made for. */
+/** The version of the Secret that the pods of a Deployment were created for. */
 export function versionOf(deployment: Deployment | undefined): string | undefined {
   return deployment?.spec?.template?.metadata?.annotations?.[connectionVersionAnnotation];
 }

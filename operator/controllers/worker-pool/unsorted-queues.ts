@@ -1,3 +1,5 @@
+// Keeps a WorkerPool from scaling up for messages that only wait for a later eta. It samples the etas in queues whose
+// messages no worker has moved to the schedule yet, and estimates the fraction that is due.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { workShareOf } from '#core/scaling/early-work.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
@@ -7,13 +9,13 @@ import { queuesOfPool } from '../../observed/pool-queues.ts';
 import { hasWorker } from '../../observed/serving-workers.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
-/** A broker that takes longer for a sample does not hold up the pool: all messages count as work then. */
+/** A slow sample does not delay the pool: after this time all messages count as due. */
 const ANSWER_WITHIN_MS = 5_000;
-/** Stands for a queue in which all is work. */
+/** The sample that represents a queue in which every message is due. */
 const allWork = [''];
 
 interface Sample {
-  /** The messages of the queue when it was taken. */
+  /** The number of messages in the queue when the sample was taken. */
   readonly count: number;
   readonly etas: Promise<readonly string[]>;
 }
@@ -21,8 +23,8 @@ interface Sample {
 type Deps = Pick<ControllerDeps, 'reflectors' | 'connections' | 'depths' | 'nowMs' | 'timers' | 'log'>;
 
 /**
- * Finds the queues whose messages mostly wait for a later eta, and that no worker has sorted yet. Only queues whose
- * workers have not begun any task are sampled. So a wrong sample holds a pool back until its first task begins at most.
+ * Only queues whose workers have not started any task are sampled. So a wrong sample holds a pool back at most until
+ * its first task starts.
  */
 export class UnsortedQueues {
   readonly #deps: Deps;
@@ -32,7 +34,7 @@ export class UnsortedQueues {
     this.#deps = deps;
   }
 
-  /** The part of the messages that is work, for each queue of the pool in which that is not all. */
+  /** The fraction of messages that is due, for each queue of the pool in which it is less than 1. */
   async workSharesOf(pool: WorkerPool): Promise<ReadonlyMap<string, number>> {
     const { reflectors, connections, depths } = this.#deps;
     const queues = queuesOfPool(pool, (name) => reflectors.taskQueues.get(`${pool.metadata.namespace}/${name}`));
@@ -41,7 +43,7 @@ export class UnsortedQueues {
     const [state, reading] = [connections.get(ref), depths.get(ref)];
     if (state.state !== 'Ready' || reading?.schedule === undefined) return new Map();
     const filled = this.#findCandidates(state.connection, reading, queueNames);
-    // So few messages ask for one pod at most, whatever they are.
+    // This few messages need at most one pod, whatever their etas.
     if (filled.reduce((sum, queue) => sum + countOf(reading, queue), 0) <= pool.spec.concurrency) return new Map();
     const shares = await Promise.all(
       filled.map(async (queue) => [queue, await this.#shareOf(state.connection, reading, queue)] as const),
@@ -49,9 +51,9 @@ export class UnsortedQueues {
     return new Map(shares.filter(([, share]) => share < 1));
   }
 
-  /** The queues that may be sampled. Forgets the samples of the others. */
+  /** Returns the queues that may be sampled, and drops the samples of the others. */
   #findCandidates(connection: OpenConnection, reading: DepthReading, queues: readonly string[]): readonly string[] {
-    // The operator sorts a queue with rules by key, and puts its early messages into the schedule itself.
+    // For a keyed queue, the operator itself moves the messages that are not due to the schedule.
     const byWorkers = queues.filter((queue) => !keyedQueues(reading).has(queue));
     const filled = byWorkers.filter(
       (queue) => countOf(reading, queue) > 0 && reading.schedule?.off.has(queue) !== true,
@@ -68,12 +70,15 @@ export class UnsortedQueues {
     const { reflectors, nowMs } = this.#deps;
     const etas = await this.#sample(connection, queue, countOf(reading, queue));
     if (etas.length > 0) return workShareOf(etas, nowMs());
-    // The queue is empty by now. A worker that took the messages and has begun none is sorting them.
+    // The queue is empty by now. A worker that took the messages and has started none is moving them to the schedule.
     this.#samples.get(connection)?.delete(queue);
     return hasWorker(reflectors, connection.ref, queue, reading.leases) ? 0 : 1;
   }
 
-  /** Samples again only if work may have come behind early messages: on RabbitMQ, each look at work is a delivery. */
+  /**
+   * Samples again only if due messages may have arrived behind the others. On RabbitMQ, each sample counts as a
+   * delivery.
+   */
   async #sample(connection: OpenConnection, queue: string, count: number): Promise<readonly string[]> {
     const samples = this.#samples.get(connection) ?? new Map<string, Sample>();
     this.#samples.set(connection, samples);

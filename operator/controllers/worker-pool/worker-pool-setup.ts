@@ -1,3 +1,5 @@
+// Creates the WorkerPool controller, and subscribes it to changes of pools, queues, pods, Deployments, connections and
+// queue depths.
 import { keyOf, type KubeObject, nameOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { RunningController } from '../../control/controller.ts';
@@ -11,7 +13,7 @@ import { queuesOf, queuesOnWire, wireNameOf } from '../../observed/routed-queue.
 import { poolsAround, poolsNaming } from '../../observed/serving-pools.ts';
 import { WorkerPoolController } from './worker-pool.ts';
 
-/** The WorkerPool controller and the events that wake it. */
+/** Creates the controller and the subscriptions that trigger it. */
 export function createWorkerPoolController(deps: ControllerDeps): ControllerSetup {
   const taskTimes = new TaskTimes(deps.depths, deps.reflectors, deps.telemetry);
   const lastTasks = new LastTasks(deps);
@@ -19,7 +21,7 @@ export function createWorkerPoolController(deps: ControllerDeps): ControllerSetu
   const stops: (() => void)[] = [() => taskTimes.close(), lastTasks.close, () => forecasts.close()];
   return {
     controller: new WorkerPoolController({ ...deps, taskTimes, lastTasks, forecasts }),
-    // The client has as many connections.
+    // The Kubernetes client has the same number of connections.
     concurrency: 32,
     wire: (running) => {
       forecasts.onChange = (key) => running.enqueue(key);
@@ -64,7 +66,7 @@ function wireObjects(
       if (!isNewSpec(change)) return;
       aroundQueue.wake(change.key);
       if (change.previous === undefined) return;
-      // Pools on its former namesakes no longer share their work with the pools on this queue.
+      // Pools on other TaskQueues with its former broker queue name no longer share work with the pools on this queue.
       const ref = { namespace: change.previous.metadata.namespace, name: change.previous.spec.connection };
       const [namesake] = queuesOnWire(reflectors, ref, wireNameOf(change.previous));
       if (namesake !== undefined) aroundQueue.wake(keyOf(namesake));

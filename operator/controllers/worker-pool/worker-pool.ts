@@ -1,3 +1,5 @@
+// The WorkerPool controller. Each reconcile observes the pool's queues and pods, decides how many pods the work needs,
+// applies the pool's Deployment and writes status.
 import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
@@ -33,20 +35,25 @@ import { reportResize } from './report-resize.ts';
 import { buildDecisions } from './scaling-decision.ts';
 import { UnsortedQueues } from './unsorted-queues.ts';
 
-/** How soon to check a pool again that has a problem. Some causes are not watched, so their end is not reported. */
+/**
+ * How soon a pool with a problem is reconciled again. Some causes are not watched, so no event reports that they are
+ * fixed.
+ */
 const mendedAfterMs = 10_000;
-/** How soon to ask the API server for a new Deployment if the watch has not reported it. */
+/** How long to wait for the watch to report a new Deployment before reading it from the API server. */
 const unheardOfMs = 1_000;
-/** How soon to check a pool again whose messages are early. They become work without any change of the queue. */
+/**
+ * How soon a pool is reconciled again if its messages wait for an eta. They become due without any change of the queue.
+ */
 const unsortedMs = 2_000;
 
-/** What the controller needs besides what all controllers share. */
+/** The dependencies of this controller, in addition to those of all controllers. */
 interface PoolDeps extends ControllerDeps, Pick<AheadDeps, 'forecasts'> {
   readonly taskTimes: TaskTimes;
   readonly lastTasks: LastTasks;
 }
 
-/** Keeps one Deployment for each pool, as the spec says, with as many pods as the work needs. */
+/** Maintains one Deployment for each pool, as its spec describes, with as many pods as the work needs. */
 export class WorkerPoolController implements Controller {
   readonly name = 'worker-pool';
   readonly #deps: PoolDeps;
@@ -78,7 +85,8 @@ export class WorkerPoolController implements Controller {
     state.decisions = decisions;
     const fitness = judgeStuck(readyFactsOf(pool, pass), nowMs);
     this.#deps.stuckPools.note(pool, fitness);
-    // Pods come before statuses: when many pools grow at once, the last pool does not wait for the status of the first.
+    // After a resize, status waits for the next reconcile. When many pools grow at once, the last one's pods then do
+    // not wait for the first one's status.
     if (isResized(pass) && pass.problem === undefined) {
       reportResize(pool, pass, this.#deps.telemetry);
       return { requeueAfterMs: lookAfterMs(pass) };
@@ -185,7 +193,7 @@ export class WorkerPoolController implements Controller {
     const [key, { uid }] = [keyOf(pool), pool.metadata];
     const known = this.#states.get(key);
     if (known?.uid === uid) return known;
-    // The pool was deleted and created again between two reconciliations.
+    // The pool was deleted and recreated between two reconciles.
     if (known !== undefined) this.#forget(key);
     const state = newPoolState(uid, this.#deps, this.#annotator);
     this.#states.set(key, state);
@@ -202,21 +210,24 @@ export class WorkerPoolController implements Controller {
   }
 }
 
-/** No worker may start while the connection is not ready or refuses its work. Running workers are left alone. */
+/**
+ * Prevents scaling up while the connection is not ready or would reject the workers' writes. Running workers are left
+ * alone.
+ */
 function startable(replicas: number, { connection, currentReplicas }: PoolObservation): number {
   return isOpenToWorkers(connection) ? replicas : Math.min(currentReplicas, replicas);
 }
 
 /**
- * The version of the connection Secret. While the connection is not open, the version that the existing pods were made
- * for.
+ * The version of the connection Secret. While the connection is not open, the version that the existing pods were
+ * created for.
  */
 function connectionVersionOf({ connection, deployment }: PoolObservation): string | undefined {
   if (connection?.state === 'Ready') return connection.connection.version;
   return versionOf(deployment);
 }
 
-/** The same for what pods mount because of their connection. */
+/** The mounts that pods need for their connection. While it is not open, those of the existing Deployment. */
 function connectionMountsOf({ connection, deployment }: PoolObservation): ConnectionMounts {
   return connection?.state === 'Ready' ? mountsOf(connection.connection.settings) : mountsIn(deployment);
 }
@@ -237,22 +248,22 @@ function effectOfFullRedis(state: ConnectionState | undefined): string {
 }
 
 /**
- * Whether the API server now stores another number of pods than before. This need not be the number that was asked for:
- * admission rules may limit it.
+ * Whether the Deployment's replica count has changed. It may differ from the requested count, because admission rules
+ * may limit it.
  */
 function isResized({ deployment, seen }: PoolPass): boolean {
   return (deployment?.spec?.replicas ?? 0) !== seen.currentReplicas;
 }
 
 /**
- * How soon to continue after a resize. A new Deployment is missing from the local copy until the watch reports it, and
- * an earlier attempt would only try to create it again.
+ * How soon to reconcile again after a resize. A new Deployment is missing from the watch cache until the watch reports
+ * it, and an earlier reconcile would only try to create it again.
  */
 function lookAfterMs({ seen }: PoolPass): number {
   return seen.deployment === undefined ? unheardOfMs : 1;
 }
 
-/** The times after which the pool has to be reconciled even if nothing changes. */
+/** The delays after which the pool must be reconciled even if nothing changes. */
 function waitsOf({ verdict, problem, hasResting }: PoolPass, nowMs: number): readonly number[] {
   const { lookAgainAtMs } = verdict;
   return [

@@ -1,3 +1,4 @@
+// Reads a WorkflowTemplate for a run that is about to start.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
@@ -8,8 +9,8 @@ import { readObject } from '#io/kube/verbs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
 /**
- * Reads a template from the API server. The local copy may lack a change that was applied just before the run was
- * asked for. The error says why there is none. Throws `KubeError`.
+ * Reads from the API server, because the watch cache may lack a change that was applied just before the run was
+ * requested. The error is a message that says why there is no template. Throws `KubeError`.
  */
 export async function readTemplate(
   { namespace, name }: ObjectName,

@@ -1,3 +1,5 @@
+// The WorkflowTemplate controller. It validates each template, and writes the `Ready` condition and the parameter names
+// to its status.
 import { cutText } from '#core/base/cut-text.ts';
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
@@ -10,7 +12,7 @@ import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 
 const longestMessage = 4_000;
 
-/** Checks each WorkflowTemplate and shows the outcome in its status. Runs do not rely on it: they check again. */
+/** Creates the controller. The status is only informative: each run validates its template again. */
 export function createWorkflowTemplateController(deps: ControllerDeps): ControllerSetup {
   const { client, timers, nowMs } = deps;
   const reflector = deps.reflectors.workflowTemplates;

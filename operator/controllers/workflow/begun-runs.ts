@@ -1,3 +1,5 @@
+// Tracks the runs that the Workflow controller has started or resumed in its current term as leader, and stops them
+// when their Workflow ends, is deleted or is replaced by another of the same name.
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { LostStatus } from '#core/resources/workflow-status.ts';
@@ -11,14 +13,14 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { shownRun } from './shown-run.ts';
 import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 
-/** A run that this operator took up in its current term. */
+/** A run that this operator has started or resumed in its current term. */
 interface Begun {
   readonly run: RunKey;
   /** The connection of the run's home. */
   readonly home: ConnectionRef;
-  /** The data losses that status showed when the run was taken up. */
+  /** The data losses that status showed when the run was resumed. */
   readonly lost: LostStatus | undefined;
-  /** Its Redis may have lost what only a newer status than this operator's copy knows. */
+  /** Whether its Redis may have lost data that only a status newer than this operator's cached one records. */
   readonly isInDoubt: boolean;
 }
 
@@ -26,10 +28,10 @@ type BegunDeps = Pick<ControllerDeps, 'connections' | 'engines' | 'reflectors' |
   readonly writer: Pick<WorkflowStatusWriter, 'forget'>;
 };
 
-/** The runs that this operator took up in its current term, and how they end. */
+/** The active runs, and access to their drivers. */
 export class BegunRuns {
   readonly #deps: BegunDeps;
-  /** By the key of the Workflow: when that is deleted, its UID can no longer be looked up. */
+  /** By the key of the Workflow, because the UID of a deleted Workflow can no longer be looked up. */
   readonly #begun = new Map<string, Begun>();
 
   constructor(deps: BegunDeps) {
@@ -46,7 +48,9 @@ export class BegunRuns {
     return this.#begun.get(key)?.lost;
   }
 
-  /** Whether the run has to wait for a write of its status, which succeeds only if this operator's copy is current. */
+  /**
+   * Whether the run must wait for a status write, which succeeds only if this operator's cached Workflow is current.
+   */
   needsWrite(key: string, driver: RunDriver): boolean {
     return !driver.isReleased && this.#begun.get(key)?.isInDoubt === true;
   }
@@ -61,9 +65,9 @@ export class BegunRuns {
   }
 
   /**
-   * Forgets a run that was taken up from an outdated status, if the current one knows more. Redis may have lost data, and
-   * the run must then be recovered from the newer checkpoint. Such a driver is never released, because its first write of
-   * the status conflicts.
+   * Drops a run that was resumed from an outdated status, if the current status shows more progress. Redis may have
+   * lost data, and the run must then be recovered from the newer checkpoint. Such a driver is never released, because
+   * its first status write conflicts.
    */
   forgetIfOutdated(workflow: Workflow): void {
     const found = this.driverOf(runUidOf(workflow));
@@ -78,7 +82,10 @@ export class BegunRuns {
     this.#forget(uid);
   }
 
-  /** Withdraws the run of an earlier Workflow with this key, if that was deleted or another one has taken its name. */
+  /**
+   * Withdraws the run of an earlier Workflow with this key, if that was deleted or replaced by another of the same
+   * name.
+   */
   async dropPredecessor(key: string, workflow: Workflow | undefined): Promise<void> {
     const begun = this.#begun.get(key);
     const isGone =
@@ -94,8 +101,8 @@ export class BegunRuns {
   }
 
   /**
-   * Ends a run that no engine drives: its connection was opened anew, and the new engine has not taken the run up. An
-   * engine that is still to open looks for such runs by itself.
+   * Ends a run that no engine drives, because its connection was reopened and the new engine has not resumed the run.
+   * An engine that has not opened yet finds such runs by itself.
    */
   async #endUndriven({ run, home }: Begun): Promise<void> {
     const { connections, engines, reflectors } = this.#deps;

@@ -1,3 +1,5 @@
+// Copies the WorkflowTemplate that a Workflow references into the Workflow's own spec, so that later changes of the
+// template do not affect the run.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import { resolveTemplate, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
@@ -9,15 +11,15 @@ import { parseObject } from '#io/kube/verbs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { readTemplate } from '../workflow-template/read-template.ts';
 
-/** Why a Workflow did not get the copy of its template. */
+/** Why the template could not be copied. */
 export interface NotCopied {
   readonly reason: 'TemplateNotFound' | 'Invalid';
   readonly message: string;
 }
 
 /**
- * Copies the template that a Workflow names into its spec. The changed Workflow is then reconciled like any other.
- * Throws `KubeError`: `Conflict` if the Workflow has changed since it was read, so it gets at most one copy.
+ * Patches the spec. The changed Workflow is then reconciled like any other. Throws `KubeError`, with `Conflict` if the
+ * Workflow has changed since it was read, so it gets at most one copy.
  */
 export async function copyTemplate(workflow: Workflow, deps: ControllerDeps): Promise<NotCopied | undefined> {
   const call = workflow.spec as TemplateCall;
@@ -38,7 +40,10 @@ export async function copyTemplate(workflow: Workflow, deps: ControllerDeps): Pr
   }
 }
 
-/** A Workflow that already waits costs no request: the local copy shows when its template comes. */
+/**
+ * A Workflow that already waits for its template costs no request, because the watch cache shows when the template
+ * appears.
+ */
 function stillMissing({ metadata, status }: Workflow, name: string, deps: ControllerDeps): NotCopied | undefined {
   const { workflowTemplates } = deps.reflectors;
   const { namespace } = metadata;
@@ -48,7 +53,7 @@ function stillMissing({ metadata, status }: Workflow, name: string, deps: Contro
   return isMissing ? { reason: 'TemplateNotFound', message: shown.message } : undefined;
 }
 
-/** A JSON patch, because a merge patch would remove every `null` inside arguments. */
+/** Uses a JSON patch, because a merge patch would remove every `null` inside arguments. */
 async function addFields({ metadata }: Workflow, spec: WorkflowSpec, { client }: ControllerDeps): Promise<Workflow> {
   const resolved = spec.template?.resolved;
   const text = await client.call({

@@ -1,3 +1,5 @@
+// Cleans up orphaned runs: those that are still registered in Redis although they have no live Workflow, because it was
+// deleted or marked as ended while no operator was watching.
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
@@ -7,15 +9,14 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { wireNamesOf } from '../../observed/routed-queue.ts';
 import { isLive } from './workflow-settings.ts';
 
-/** The number of an engine's sweeps between two searches: about five minutes. */
+/** The number of engine sweeps between two searches, which is about five minutes. */
 const sweepsBetween = 60;
 
 type Deps = Pick<ControllerDeps, 'reflectors' | 'objectless' | 'log'>;
 
 /**
- * Ends runs that are registered at a home although no live Workflow exists for them: it was deleted, or its end was
- * shown, while no operator watched. Searches when a home opens, after a Workflow was deleted (this term may never have
- * taken up its run), and every few minutes. After a failure it searches again with the next sweep.
+ * Searches when a home connection opens, after a Workflow was deleted (this leader may never have resumed its run), and
+ * every few minutes. After a failure it searches again with the next sweep.
  */
 export class ForgottenRuns {
   readonly #deps: Deps;
@@ -35,7 +36,7 @@ export class ForgottenRuns {
     void this.#look(engine, watched);
   }
 
-  /** Makes the next sweep search this namespace, since a Workflow was deleted there. */
+  /** Makes the next sweep search this namespace, because a Workflow was deleted there. */
   lookAgain(namespace: string): void {
     for (const watched of this.#sweepsLeft.values()) if (watched.ref.namespace === namespace) watched.sweeps = 0;
   }
@@ -53,7 +54,7 @@ export class ForgottenRuns {
   async #end(engine: RunEngine, ref: ConnectionRef): Promise<void> {
     const { reflectors, objectless, log } = this.#deps;
     const registered = await engine.registered();
-    // The Workflows are listed after the runs were read. A run that begins in between has its Workflow in this list.
+    // The Workflows are listed after the runs were read, so a run that starts in between has its Workflow in this list.
     const unlisted = missingFrom(reflectors.workflows.list(), registered);
     const unknown = await objectless.without(
       unlisted.map(({ uid }) => uid),
@@ -61,8 +62,8 @@ export class ForgottenRuns {
     );
     const missing = unlisted.filter(({ uid }) => unknown.has(uid));
     if (missing.length === 0) return;
-    // The local copy may lack a Workflow whose run another operator has begun, if that has not stopped leading yet. The
-    // API server is asked, or this live run would lose its messages.
+    // The watch cache may lack a Workflow whose run was started by another operator that has not stopped leading yet.
+    // Confirm with the API server, or that live run would lose its messages.
     const known = missingFrom(await reflectors.workflows.listAfresh(), missing);
     const forgotten = known.filter(({ uid }) => engine.find(uid) === undefined);
     const queues = wireNamesOf(reflectors, ref);

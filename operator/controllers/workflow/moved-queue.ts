@@ -1,3 +1,5 @@
+// Detects that a Workflow's tasks are stranded because their TaskQueue changed its connection or queue name after they
+// were sent. The result is the status reason `QueueMoved`.
 import type { Workflow } from '#core/resources/workflow.ts';
 import { leftBehindText } from '#core/why/left-behind.ts';
 import { readSlot, slotBytes, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
@@ -6,10 +8,12 @@ import { movedGroup } from '../../observed/object-groups.ts';
 import type { RunDriver } from '../../runs/driver/run-driver.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
-/** The time of a move is cut to whole seconds. */
+/** The time of a move is truncated to whole seconds, so one second is added. */
 const secondMs = 1_000;
 
-/** Says so if the run sent tasks to a TaskQueue before it moved, and tasks still wait in its former place. */
+/**
+ * Returns the error if the run sent tasks to a TaskQueue before it moved, and tasks still wait in the former location.
+ */
 export function movedQueueOf(
   { metadata, status }: Workflow,
   { run }: RunDriver,
@@ -23,7 +27,7 @@ export function movedQueueOf(
       const isLeft = (slot: number): boolean => {
         if (slotStateAt(slots, slot) !== 'Published' || readSlot(slots, slot).atTicks > movedAtTicks) return false;
         const route = run.routeOf(slot);
-        // A queue that has moved out of the run's reach has no route.
+        // A queue that has moved to a connection that the run cannot use has no route.
         return route === undefined
           ? place.connection === status?.home?.connection && queue.spec.connection !== place.connection
           : route.taskQueue === queue.metadata.name;

@@ -3,7 +3,10 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { isKeptApart, plannedWorkflow, type PlannedWorkflow } from './workflow-plan.ts';
 
-/** Plans a Workflow, whose canvas may be kept in Redis. Rejects while that Redis is away. */
+/**
+ * Builds the execution plan of a Workflow. If its canvas is offloaded to Redis rather than stored in the spec, that is
+ * loaded first. Rejects while that Redis is unavailable.
+ */
 export async function plannedWithApart(
   workflow: Workflow,
   { objectless }: Pick<ControllerDeps, 'objectless'>,

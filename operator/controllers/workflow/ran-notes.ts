@@ -1,3 +1,5 @@
+// A controller that annotates each Workflow that has run. A restore from a backup drops status but keeps annotations,
+// so this keeps a restored Workflow from running again.
 import { ranAnnotation, ranNoteDueAtMs, ranNoteOf } from '#core/resources/restored-workflow.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { annotateObject } from '#io/kube/annotate.ts';
@@ -6,7 +8,7 @@ import { resources } from '#io/kube/resource.ts';
 import type { Requeue } from '../../control/controller.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 
-/** Notes on each Workflow that it has run, so that it does not run again when a backup brings it back. */
+/** Creates the controller and the subscription that triggers it. */
 export function createRanNoteController(deps: ControllerDeps): ControllerSetup {
   const { workflows } = deps.reflectors;
   let unsubscribe = (): void => undefined;

@@ -1,3 +1,5 @@
+// Writes the status of Workflows that no engine is driving: those that wait to start, will never start, or have lost
+// their run.
 import { defined } from '#core/base/defined.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -16,11 +18,11 @@ interface Deps extends Pick<ControllerDeps, 'runCosts' | 'config' | 'nowMs'> {
   readonly admission: WorkflowAdmission;
 }
 
-/** Shows why a Workflow has no run that is driven: it waits, or it will not get one. */
+/** Writes status and records Events for Workflows without a driver. */
 export class RunlessStatuses {
   readonly #deps: Deps;
   readonly #events: WorkflowEvents;
-  /** By the key of the Workflow: when that is deleted, its UID can no longer be looked up. */
+  /** By the key of the Workflow, because the UID of a deleted Workflow can no longer be looked up. */
   readonly #shownUids = new Map<string, string>();
 
   constructor(deps: Deps, events: WorkflowEvents) {
@@ -28,7 +30,10 @@ export class RunlessStatuses {
     this.#events = events;
   }
 
-  /** Lets the writer forget an earlier Workflow with this key, if that was deleted or another one has taken its name. */
+  /**
+   * Drops the writer's state for an earlier Workflow with this key, if that was deleted or replaced by another of the
+   * same name.
+   */
   forgetPredecessor(key: string, workflow: Workflow | undefined): void {
     const uid = this.#shownUids.get(key);
     if (uid === undefined || (workflow !== undefined && runUidOf(workflow) === uid)) return;
@@ -36,7 +41,7 @@ export class RunlessStatuses {
     this.#shownUids.delete(key);
   }
 
-  /** Writes the status of a Workflow that gets no run or has lost its run. */
+  /** Writes the final status of a Workflow that gets no run or has lost its run. */
   async finish(workflow: Workflow, status: WorkflowStatus): Promise<undefined> {
     this.#shownUids.set(keyOf(workflow), runUidOf(workflow));
     const cost = this.#deps.runCosts.shownOf(workflow, status);
@@ -49,8 +54,8 @@ export class RunlessStatuses {
     this.#deps.admission.release(keyOf(workflow));
     const { finishedAt } = workflow.status ?? {};
     if (finishedAt !== undefined && why.reason === 'OperatorFull') this.#events.recordRoundWaits(workflow, why.message);
-    // A connection that is just being opened is not worth a write. A Workflow that ended and is to run again keeps its
-    // old status until the new round begins.
+    // A connection that is just being opened does not justify a write. An ended Workflow that is to run again keeps its
+    // old status until the new round starts.
     if (finishedAt !== undefined || (why.reason === 'Pending' && !showsObstacle(workflow)))
       return { requeueAfterMs: why.againMs };
     return this.#showWait(workflow, why);
@@ -68,7 +73,7 @@ export class RunlessStatuses {
   }
 }
 
-/** Whether status gives a reason for not beginning that is outdated once its connection is being opened. */
+/** Whether status gives a reason for not starting that is outdated once the connection is being opened. */
 function showsObstacle({ status }: Workflow): boolean {
   return status?.state !== undefined && status.state !== 'OperatorFull' && status.home === undefined;
 }

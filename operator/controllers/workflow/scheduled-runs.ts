@@ -1,15 +1,22 @@
+// A Workflow that a CronWorkflow has created may start only once the CronWorkflow's status lists it as active. These
+// helpers let the Workflow controller check for that and wait for it.
 import type { Workflow } from '#core/resources/workflow.ts';
 import { awaitsItsSchedule } from '#core/schedules/scheduled-run.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
 
 type Schedules = Pick<Reflectors, 'cronWorkflows'>;
 
-/** Whether a schedule has created this Workflow and does not list it yet. Nothing may be done with it until then. */
+/**
+ * Whether a CronWorkflow has created this Workflow and does not list it yet. Nothing may be done with it until then.
+ */
 export function isUnlisted(workflow: Workflow, { cronWorkflows }: Schedules): boolean {
   return awaitsItsSchedule(workflow, (key) => cronWorkflows.get(key));
 }
 
-/** Reports the key of each Workflow that its schedule begins to list. Returns a function that ends this. */
+/**
+ * Calls the listener with the key of each Workflow that its CronWorkflow starts to list. Returns a function that
+ * unsubscribes.
+ */
 export function onListed({ cronWorkflows }: Schedules, listed: (key: string) => void): () => void {
   return cronWorkflows.subscribe(({ object, previous }) => {
     if (object === undefined) return;

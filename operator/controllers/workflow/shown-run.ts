@@ -1,9 +1,11 @@
+// Reads a run's revision and checkpoint from the status of its Workflow. The operator compares them with Redis to
+// detect a data loss and to recover from it.
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { decodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
 import type { ShownRun } from '../../runs/recovery/recovery.ts';
 
-/** What the Workflow's status says about a run that has begun. */
+/** Returns undefined if the run has not started. */
 export function shownRun(workflow: Workflow): ShownRun | undefined {
   const { status } = workflow;
   if (status?.home === undefined) return undefined;
@@ -14,7 +16,10 @@ export function shownRun(workflow: Workflow): ShownRun | undefined {
   };
 }
 
-/** A lost run without a checkpoint is not begun anew: that would run its tasks a second time without being asked. */
+/**
+ * The failure of a lost run that has no checkpoint. It is not restarted, because that would run its tasks a second time
+ * without the user's consent.
+ */
 export function loss({ status }: Workflow): { readonly reason: 'DataLost'; readonly message: string } {
   const message =
     `the Redis of connection ${status?.home?.connection ?? ''} lost the run, last seen at ${status?.progress ?? 'its beginning'}, ` +

@@ -5,7 +5,10 @@ import { secondsTime } from '../../conditions/condition-list.ts';
 import type { RunDriver } from '../../runs/driver/run-driver.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
-/** The first silent worker that has claimed a task of this run. */
+/**
+ * Computes `status.silentWorker` of a Workflow: the first worker that holds a task of this run and has stopped renewing
+ * its lease.
+ */
 export function silentWorkerOf(
   { metadata: { namespace } }: Workflow,
   { run: { identity, plan } }: RunDriver,

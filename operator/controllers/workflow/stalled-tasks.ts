@@ -1,3 +1,5 @@
+// Explains, for the status of a Workflow, why no worker takes its tasks from their queue: for example, no WorkerPool
+// serves the queue, or the pool is stuck.
 import type { Workflow } from '#core/resources/workflow.ts';
 import { causeFields, isHeldUp, type QueueCause } from '#core/why/shown-cause.ts';
 import { causeOfStall } from '../../observed/stall-cause.ts';
@@ -6,8 +8,9 @@ import type { RunDriver } from '../../runs/driver/run-driver.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
 /**
- * Finds why no worker takes a task from its queue. Considers only stalled queues on the home's connection; undefined if
- * there are none. The finding of an earlier operator holds until this one has watched for long enough.
+ * Returns a function that gives the cause for a task's state slot. It considers only stalled queues on the home
+ * connection, and is undefined if there are none. A cause that an earlier operator reported stays until this one has
+ * observed the queue long enough.
  */
 export function stallCauseOf(
   { metadata: { namespace }, status = {} }: Workflow,

@@ -1,3 +1,5 @@
+// Caches the route table of a namespace, and tracks which task and queue names its runs have looked up. A change of an
+// unrelated TaskQueue or WorkerPool then wakes no Workflow and does not rebuild the table.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { isGlob, matchesGlob } from '#core/routing/glob.ts';
@@ -6,13 +8,10 @@ import type { Reflectors } from '../../observed/reflectors.ts';
 import { wireNameOf } from '../../observed/routed-queue.ts';
 import { NamespaceRoutes, type Routes } from './workflow-router.ts';
 
-/** Users choose the names, so their number needs a limit. Beyond it, every change counts as one that concerns runs. */
+/** Maximum number of tracked names, since users choose them. Beyond it, every change is assumed to affect runs. */
 const mostNames = 10_000;
 
-/**
- * The routes of one namespace, and the names that its runs have asked for. A TaskQueue or WorkerPool that has nothing to
- * do with these names changes no answer that was given. It wakes no Workflow, and the table is not built again for it.
- */
+/** The routes of one namespace, and the names that have been looked up in them. */
 export class UsedRoutes implements Routes {
   readonly #namespace: string;
   readonly #reflectors: Pick<Reflectors, 'taskQueues' | 'workerPools'>;
@@ -20,7 +19,7 @@ export class UsedRoutes implements Routes {
   readonly #taskQueues = new Set([lastResort]);
   readonly #wireNames = new Set<string>();
   #routes: NamespaceRoutes | undefined;
-  /** True after a change that `#routes` lacks. They are then right only for the names above. */
+  /** True after a change that `#routes` does not include. The table is then correct only for the tracked names. */
   #isPartial = false;
 
   constructor(namespace: string, reflectors: Pick<Reflectors, 'taskQueues' | 'workerPools'>) {
@@ -48,7 +47,7 @@ export class UsedRoutes implements Routes {
     return this.find(asked);
   }
 
-  /** Takes note of the old and the new version of a TaskQueue. Returns whether the change concerns any run. */
+  /** Takes the old and the new version of a changed TaskQueue. Returns whether the change affects any run. */
   noteQueue(versions: readonly TaskQueue[]): boolean {
     const isRouted = (route: string): boolean =>
       isGlob(route) ? [...this.#tasks].some((task) => matchesGlob(route, task)) : this.#tasks.has(route);
@@ -57,7 +56,7 @@ export class UsedRoutes implements Routes {
     );
   }
 
-  /** The same for a WorkerPool. */
+  /** Like `noteQueue`, for a WorkerPool. */
   notePool(versions: readonly WorkerPool[]): boolean {
     const isUsed = (name: string): boolean =>
       this.#isUsed(name, this.#reflectors.taskQueues.get(`${this.#namespace}/${name}`));

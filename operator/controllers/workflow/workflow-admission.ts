@@ -1,3 +1,5 @@
+// Admission control for Workflows. It estimates the memory that each run needs in the operator, and makes new runs wait
+// with the reason `OperatorFull` while the memory budget is used up. A run that has started is never stopped.
 import { isObjectless } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
@@ -11,10 +13,10 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import type { Wait } from './workflow-home.ts';
 import { isLive } from './workflow-settings.ts';
 
-/** A Workflow is woken when it is admitted. Thousands may wait, so they seldom look by themselves. */
+/** A Workflow is woken when it is admitted. Thousands may wait, so they rarely poll. */
 const againMs = 600_000;
 
-/** It has no numbers, because each change of it would be a write for every Workflow that waits. */
+/** The message has no numbers, because each change of it would cost a write for every waiting Workflow. */
 const message =
   'the operator has no memory for more runs, so this one begins when others have ended; ' +
   "to run more at once, delete ended Workflows or raise the chart's resources.limits.memory, up to 4Gi";
@@ -33,7 +35,7 @@ interface Weighed {
   readonly planned: Planned | undefined;
 }
 
-/** Lets Workflows wait while the operator has no memory for their runs. A run that has begun always goes on. */
+/** Accounts for the memory of all cached Workflows and their runs, and decides which runs may start. */
 export class WorkflowAdmission {
   readonly #deps: Deps;
   readonly #wake: (key: string) => void;
@@ -51,13 +53,13 @@ export class WorkflowAdmission {
     });
   }
 
-  /** Call it at each change of a Workflow. So a new leader counts the objects that run before it begins any. */
+  /** Call it for each change of a Workflow. A new leader thereby counts the running Workflows before it starts any. */
   note(key: string): void {
     this.#weigh(key);
     this.#admit();
   }
 
-  /** The outline of a Workflow that waits for room, unless the Workflow has changed since. */
+  /** The cached outline of a Workflow that waits for admission, unless the Workflow has changed since. */
   waitingOutlineOf(workflow: Workflow): RunOutline | undefined {
     const key = keyOf(workflow);
     const { uid, planned } = this.#weighed.get(key) ?? {};
@@ -65,11 +67,11 @@ export class WorkflowAdmission {
     return isCurrent && !this.#runs.isAdmitted(key) ? planned.outline : undefined;
   }
 
-  /** Asks for room. Undefined if the run may begin. */
+  /** Requests admission. Returns undefined if the run may start. */
   waitOf(workflow: Workflow, outline: RunOutline, engine: Pick<RunEngine, 'has'>): Wait | undefined {
     const key = keyOf(workflow);
     const claim = this.#weigh(key, { generation: workflow.metadata.generation, outline });
-    // It has ended or was deleted while its plan was made.
+    // The Workflow ended or was deleted while it was being planned.
     if (claim === undefined) return undefined;
     if (engine.has(runUidOf(workflow))) this.#runs.hold(key, claim);
     else this.#runs.ask(key, claim);
@@ -78,8 +80,8 @@ export class WorkflowAdmission {
   }
 
   /**
-   * Call it when a Workflow has no driver and gets none for now. The end in its status frees no room: in a flood the
-   * driver stays for minutes after that.
+   * Call it when a Workflow has no driver and will not get one for now. A final status alone frees no memory: under
+   * heavy load the driver stays for minutes after that.
    */
   release(key: string): void {
     if (!this.#runs.isAdmitted(key)) return;
@@ -91,7 +93,7 @@ export class WorkflowAdmission {
     for (const key of this.#runs.admit()) if (key !== awake) this.#wake(key);
   }
 
-  /** Counts the Workflow as it is now. Returns what its run needs, if it is to have one. */
+  /** Accounts for the Workflow in its current state. Returns the memory that its run needs, if it is to have one. */
   #weigh(key: string, planned?: Planned): Claim | undefined {
     const [workflow, before] = [this.#deps.objectless.workflowAt(key), this.#weighed.get(key)];
     this.#countCopy(before, -1);
@@ -131,8 +133,9 @@ export class WorkflowAdmission {
 }
 
 /**
- * Two kinds do not stand behind the Workflows of their namespace: cancelled ones, which only have their handlers to run,
- * and canvases, for which the task that sent them may wait. For that reason inner canvases do not stand behind the others.
+ * The admission queue in which a Workflow waits. Two kinds do not wait behind the other Workflows of their namespace:
+ * cancelled ones, which only have handlers to run, and sent canvases, which a running task may be waiting for. For the
+ * same reason, child canvases do not wait behind other sent canvases.
  */
 function lineOf(workflow: Workflow): string {
   const { namespace } = workflow.metadata;

@@ -1,3 +1,5 @@
+// Records Kubernetes Events for Workflows by comparing the old status with the new one. There is never an Event for
+// each task, and none for a plain success.
 import { causeIn, deathTypes } from '#core/deaths/death-cause.ts';
 import { isObjectless } from '#core/resources/objectless-run.ts';
 import { remakerOf } from '#core/resources/gitops-owner.ts';
@@ -20,7 +22,10 @@ interface Telling {
   readonly message: string;
 }
 
-/** The changes of status, besides the end, that get an event. Each row returns the event if its change is new. */
+/**
+ * The status changes that get an Event, apart from the end. Each function returns the Event if its change has just
+ * happened.
+ */
 const news: readonly ((shown: WorkflowStatus, next: WorkflowStatus, workflow: Workflow) => Telling | undefined)[] = [
   (shown, next) =>
     next.state === 'Suspended' && shown.state !== 'Suspended'
@@ -96,12 +101,12 @@ function lostTasks({ failures = [] }: WorkflowStatus): number {
   return failures.filter(({ type }) => type === 'WorkerLost' || lostWith.has(type)).length;
 }
 
-/** Records the events of Workflows: never one for each task, and none for a plain success. */
+/** Records the Events of Workflows. CanvasRuns have no object, and get none. */
 export class WorkflowEvents {
   readonly #recorder: Pick<EventRecorder, 'recordEvent'>;
-  /** The Workflow objects, as they were read, whose refused `retryFailed` was already reported. */
+  /** The versions of Workflow objects whose refused `retryFailed` has already been reported. */
   readonly #askedInVain = new WeakSet<Workflow>();
-  /** The same for a round that waits for room. */
+  /** The versions of Workflow objects whose wait for admission of a new round has already been reported. */
   readonly #roundWaits = new WeakSet<Workflow>();
 
   constructor(recorder: Pick<EventRecorder, 'recordEvent'>) {
@@ -125,7 +130,9 @@ export class WorkflowEvents {
     this.#tell(workflow, { type: 'Normal', reason: 'CancelRequested', message });
   }
 
-  /** Reports that a further round waits for room. Status cannot say so, because it still shows the earlier end. */
+  /**
+   * Reports that a new round waits for admission. Status cannot say so, because it still shows the previous outcome.
+   */
   recordRoundWaits(workflow: Workflow, message: string): void {
     if (this.#roundWaits.has(workflow)) return;
     this.#roundWaits.add(workflow);
@@ -153,7 +160,10 @@ export class WorkflowEvents {
   }
 }
 
-/** Names only the type of an error, and the cause of a death. Its message may contain a user's data, and many people can read events. */
+/**
+ * Names only the type of an error and the cause of a worker's death. The error's message may contain user data, and
+ * many people can read Events.
+ */
 function endText({ failures = [], conditions, progress = '', ...status }: WorkflowStatus): string {
   const [first] = failures;
   if (first === undefined) return conditions?.[0]?.message ?? `ended at ${progress}`;

@@ -1,3 +1,4 @@
+// Implements `ttlAfterFinished` of Workflows.
 import type { Workflow } from '#core/resources/workflow.ts';
 import { resources } from '#io/kube/resource.ts';
 import { deleteObject } from '#io/kube/verbs.ts';
@@ -6,7 +7,7 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { ttlMsOf } from './workflow-settings.ts';
 
 /**
- * Deletes an ended Workflow once `ttlAfterFinished` has passed, or returns when to come back. Throws `KubeError`:
+ * Deletes an ended Workflow once its TTL has passed, or returns when to check again. Throws `KubeError`, with
  * `Conflict` if somebody has changed the Workflow since it was read, for example to keep it or to run it again.
  */
 export async function expireIfDue(

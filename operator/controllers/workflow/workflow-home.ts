@@ -1,3 +1,5 @@
+// Finds the home of a Workflow's run: the connection whose Redis stores the run's state, and the engine that drives it.
+// If there is none yet, it says why the Workflow waits.
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
@@ -14,12 +16,12 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import type { PlannedWorkflow } from './workflow-plan.ts';
 import { runRouter, type Routes } from './workflow-router.ts';
 
-/** How soon to look again at a Workflow that waits, if no event wakes it before. */
+/** How soon a waiting Workflow is reconciled again, if no event wakes it earlier. */
 const waitMs = 5_000;
-/** How soon to look again while a connection or an engine is being opened. */
+/** How soon it is reconciled again while a connection or an engine is being opened. */
 const openingMs = 1_000;
 
-/** Why a run cannot begin yet, and when to look again. */
+/** Why a run cannot start yet, and when to check again. */
 export interface Wait {
   readonly reason: WorkflowReason;
   readonly message: string;
@@ -33,8 +35,8 @@ export interface HomeDeps extends Pick<ControllerDeps, 'connections' | 'engines'
 }
 
 /**
- * The home that status names, which never changes. A run that has not begun gets the connection of its first task's
- * queue.
+ * Returns the home that status names, which never changes. A run that has not started gets the connection of its first
+ * task's queue.
  */
 export function homeOf(workflow: Workflow, outline: RunOutline, deps: HomeDeps): FoundHome {
   const { namespace } = workflow.metadata;
@@ -61,7 +63,7 @@ function homeError(name: string, state: ConnectionState): HomeError | undefined 
   return state.state === 'Ready' && state.refusal?.isHome !== true ? undefined : sendingError(name, state);
 }
 
-/** The reserve of a full Redis is for work that is there already: runs that have begun, and canvases from its queues. */
+/** The memory reserve of a full Redis is for existing work: runs that have started, and canvases from its queues. */
 function mayUseReserve(workflow: Workflow, state: ConnectionState): boolean {
   return hasReserve(state) && (workflow.status?.home !== undefined || sentCanvasOf(workflow) !== undefined);
 }
@@ -85,7 +87,7 @@ function firstConnection(
   return { reason: found.reason, message: `${path}: ${found.message}` };
 }
 
-/** Finds the routes of a Workflow's tasks from its home. Each call uses the current TaskQueues and connections. */
+/** Creates the router for a Workflow's tasks. Each lookup uses the current TaskQueues and connections. */
 export function routerFor(
   { metadata: { namespace } }: Workflow,
   { spec: { defaultQueue } }: PlannedWorkflow,

@@ -1,3 +1,4 @@
+// Parses the spec of a Workflow and compiles it into the plan that the engine runs.
 import { createHash } from 'node:crypto';
 import { planOf } from '#core/canvas/compile.ts';
 import type { Canvas } from '#core/canvas/element.ts';
@@ -16,7 +17,7 @@ import { canvasOfSpec, isReference, outlinedSpec } from '#io/compression/packed-
 import { resultExpiryOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
 import { callerOf } from '../canvas/template-caller.ts';
 
-/** A Workflow that can be run. */
+/** A valid Workflow with its compiled plan. */
 export interface PlannedWorkflow {
   readonly plan: Plan;
   readonly digest: string;
@@ -25,19 +26,22 @@ export interface PlannedWorkflow {
   readonly outline: RunOutline | undefined;
 }
 
-/** Whether the canvas of this Workflow is kept in Redis, because it hides arguments or is too large. */
+/** Whether the canvas of this Workflow is offloaded to Redis, because it has hidden arguments or is too large. */
 export function isKeptApart({ spec }: Workflow): boolean {
   return isReference((spec as WorkflowSpec | undefined)?.celeryCanvas);
 }
 
-/** For code that needs steps and ids, and no arguments. It gets them also when Redis no longer has a canvas that hides some. */
+/**
+ * Returns the Workflow with the outline of its canvas, for code that needs steps and ids but no arguments. That works
+ * even when Redis no longer has the offloaded canvas with the hidden arguments.
+ */
 export function outlined(workflow: Workflow): Workflow {
   return { ...workflow, spec: outlinedSpec(workflow.spec) };
 }
 
 /**
- * Parses and plans a Workflow and computes its digest. The error is the message for a condition. `apart`: the packed canvas,
- * if it `isKeptApart`.
+ * Parses and plans a Workflow and computes its digest. The error is the message for a condition. `offloaded` is the
+ * packed canvas, if the Workflow `isKeptApart`.
  */
 export function plannedWorkflow(workflow: Workflow, apart?: string): Result<PlannedWorkflow, string> {
   const template = unresolvedTemplateOf(workflow.spec);
@@ -65,12 +69,12 @@ export function digestOf({ spec }: Workflow): string {
     .digest('hex');
 }
 
-/** The plan of a canvas for the Workflow that was made for it. */
+/** The plan of a sent canvas, with the result expiry from its Workflow. */
 export function sentPlanOf(workflow: Workflow, canvas: Canvas): Plan {
   return { ...planOf(canvas), ...defined({ resultExpiry: resultExpiryOf(workflow) }) };
 }
 
-/** The plan, with what a Celery client has said that waits for this Workflow. */
+/** The plan, with the settings of the Celery client that waits for this Workflow, if there is one. */
 function planFor(workflow: Workflow, canvas: Canvas): Result<Plan, string> {
   const taskId = sentCanvasOf(workflow)?.taskId;
   if (canvas.sent !== undefined) {

@@ -1,3 +1,5 @@
+// Builds the status of a Workflow: for a run in progress, and for a Workflow that waits, never started, has no tasks or
+// was restored from a backup. Other code writes it.
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
@@ -30,7 +32,7 @@ type ReportDeps = Pick<ControllerDeps, 'nowMs' | 'config'>;
 type RunReportDeps = ReportDeps &
   Pick<ControllerDeps, 'stalled' | 'stuckPools' | 'silent' | 'reflectors' | 'connections'>;
 
-/** The current status of a run. `lostBefore`: the data losses before this driver took the run up. */
+/** The current status of a run. `lostBefore` has the data losses from before this driver resumed the run. */
 export function runStatus(
   workflow: Workflow,
   driver: RunDriver,
@@ -47,8 +49,8 @@ export function runStatus(
 }
 
 /**
- * What is wrong with the home, as its connection reports it. The driver would notice it only with its next write, which may
- * be much later. A broker that is away does not stop what runs already.
+ * The problem of the home connection, as the connection reports it. The driver would notice it only with its next
+ * write, which may be much later. An unavailable broker does not stop tasks that are already running.
  */
 function troubleOfHome({ metadata, status }: Workflow, { connections }: RunReportDeps): RunReport['error'] {
   const name = status?.home?.connection;
@@ -68,18 +70,18 @@ function lostInAll(before: LostStatus | undefined, { losses }: RunDriver): LostS
 }
 
 /**
- * Adds the parts of a status that are computed only when it is written, since their cost grows with the number of
- * slots.
+ * Adds the checkpoint and fits the status into its size limit. This is done only for a status that is written, since
+ * the cost grows with the number of state slots.
  */
 export function completed(status: WorkflowStatus, { run }: RunDriver): WorkflowStatus {
-  // A run that succeeded goes on only if `retryItems` finds a failure in it.
+  // A run that succeeded needs a checkpoint only if it has a failed item that `retryItems` could retry.
   if (status.state === 'Succeeded' && (status.failed ?? 0) === 0) return fitStatus(status);
   const { head, slots, maps } = run.remembered;
   const checkpoint = encodeCheckpoint({ ...head, slots, maps });
   return fitStatus({ ...status, ...(checkpoint === undefined ? {} : { checkpoint }) });
 }
 
-/** The status of a Workflow without a run: it waits before it can begin, or it never will. */
+/** The status of a Workflow without a run: it waits to start, or it never will. */
 export function waitingStatus(
   workflow: Workflow,
   { reason, message }: { readonly reason: WorkflowReason; readonly message: string },
@@ -89,7 +91,7 @@ export function waitingStatus(
   return verdictStatus(waitingVerdict(reason, message), contextOf(workflow, deps), begunAtMs);
 }
 
-/** The status of a Workflow that came back from a backup. Undefined for any other. */
+/** The status of a Workflow that was restored from a backup. Undefined for any other. */
 export function restoredStatus(workflow: Workflow, deps: ReportDeps): WorkflowStatus | undefined {
   const state = restoredState(workflow);
   if (state === undefined) return undefined;
@@ -100,7 +102,7 @@ export function restoredStatus(workflow: Workflow, deps: ReportDeps): WorkflowSt
   return verdictStatus({ status, reason: 'Restored', message }, contextOf(workflow, deps), undefined);
 }
 
-/** The status of a Workflow that ends before it could begin. Undefined while it may still begin. */
+/** The status of a Workflow that ends before it could start. Undefined while it may still start. */
 export function neverStartedStatus(
   workflow: Workflow,
   why: { readonly reason: WorkflowReason; readonly message: string },

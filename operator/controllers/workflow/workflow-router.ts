@@ -1,3 +1,5 @@
+// Routes the tasks of a Workflow. It finds each task's TaskQueue in the namespace, and checks that the run's home
+// connection can publish to that queue and read its results.
 import { defined } from '#core/base/defined.ts';
 import type { RetryPolicy } from '#core/canvas/element.ts';
 import { retryOf } from '#core/canvas/normalise.ts';
@@ -22,10 +24,10 @@ export interface RouteToQueue {
   readonly hasKeyRules?: true;
 }
 
-/** The routes that the TaskQueues and WorkerPools of one namespace define. Made anew when one of them changes. */
+/** The routes that the TaskQueues and WorkerPools of one namespace define. It is rebuilt when one of them changes. */
 export class NamespaceRoutes {
   readonly #table: RouteTable;
-  /** The queues from which only Arpeggio's own workers take. */
+  /** The queues that only Arpeggio's TypeScript workers consume. */
   readonly #own: ReadonlySet<string>;
   readonly #retries: ReadonlyMap<string, RetryPolicy>;
   readonly #withOwnResults: ReadonlySet<string>;
@@ -53,7 +55,7 @@ export class NamespaceRoutes {
       ...(defaultQueue === undefined ? {} : { defaultQueue }),
     });
     if (!found.ok) return found.error;
-    // Unmodified Celery workers take from all other queues, in pools or without one.
+    // All other queues may be consumed by unmodified Celery workers, with or without a pool.
     const { name } = found.value;
     const [retry, hasOwnResults] = [this.#retries.get(name), this.#withOwnResults.has(name)];
     const paused = this.#paused.has(name) ? { isPaused: true } : {};
@@ -65,14 +67,14 @@ export class NamespaceRoutes {
 export type Routes = Pick<NamespaceRoutes, 'find'>;
 
 export interface RunRouterOptions {
-  /** Called at each publish, so that a changed TaskQueue takes effect at once. */
+  /** Called for each publish, so that a changed TaskQueue takes effect immediately. */
   readonly routes: () => Routes;
   readonly defaultQueue: string | undefined;
   readonly home: OpenConnection;
   readonly connectionNamed: (name: string) => OpenConnection | undefined;
 }
 
-/** Finds the routes of one run: first the queue, then whether the run's home can reach the queue's broker. */
+/** Creates the router of one run. It finds the queue, then checks that the run's home can reach the queue's broker. */
 export function runRouter({ routes, defaultQueue, home, connectionNamed }: RunRouterOptions): Router {
   return (task, queue) => {
     const found = routes().find({ task, queue, defaultQueue });
@@ -97,7 +99,9 @@ export function runRouter({ routes, defaultQueue, home, connectionNamed }: RunRo
   };
 }
 
-/** A run hears results only in the database of its home, and below the prefixes that it knows. */
+/**
+ * A run receives results only from the Redis database of its home, and under the key prefixes that it subscribes to.
+ */
 function readsResultsOf(home: OpenConnection, { resultsRunId, settings }: OpenConnection): boolean {
   if (settings === home.settings) return true;
   const [place] = resultPlaces(settings.resultKeyPrefix);

@@ -1,3 +1,5 @@
+// Accessors for the run settings in a Workflow's spec, such as `cancel`, `retryFailed` and `ttlAfterFinished`, and for
+// whether its run is still live.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
@@ -8,12 +10,14 @@ import { mayRunAgain } from '#core/why/next-round.ts';
 import type { RunSettings } from '../../runs/ports/run-settings.ts';
 import { runSettingsOf } from '../../runs/ports/run-settings-of.ts';
 
-/** A label of Workflows: teams get equal shares of a queue, however many Workflows each of them has. */
+/**
+ * The label that assigns a Workflow to a team. Teams get equal fractions of a queue, however many Workflows each has.
+ */
 export const teamLabel = 'arpeggio.dev/team';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The settings of the run in a Workflow's spec. They need no parsing: the API server has checked these fields. */
+/** The run settings of a Workflow. They need no validation, because the API server has checked these fields. */
 export function settingsOf(workflow: Workflow): RunSettings {
   const { labels = {}, annotations = {} } = workflow.metadata;
   const spec = workflow.spec as WorkflowSpec;
@@ -32,7 +36,7 @@ export function ttlMsOf({ spec }: Workflow): number | undefined {
   return durationOf((spec as Fields | undefined)?.['ttlAfterFinished']);
 }
 
-/** Whether an ended Workflow is asked to run its failed tasks again, or to begin if it never could. */
+/** Whether the user has requested that an ended Workflow reruns its failed tasks, or starts if it never could. */
 function isAskedAgain(workflow: Workflow): boolean {
   const { state, home, retried = 0 } = workflow.status ?? {};
   // A canvas without tasks has no home either, and would fail again.
@@ -40,7 +44,7 @@ function isAskedAgain(workflow: Workflow): boolean {
   return hasRun && mayRunAgain(workflow) && settingsOf(workflow).retryFailed > retried;
 }
 
-/** Whether `retryFailed` was raised while `cancel` is still set. Then no round begins. */
+/** Whether `retryFailed` was raised while `cancel` is still set. No round starts then. */
 export function isAskedInVain(workflow: Workflow): boolean {
   return isAskedAgain(workflow) && settingsOf(workflow).cancel;
 }

@@ -1,3 +1,5 @@
+// Creates the Workflow controller, and subscribes it to every change that affects Workflows and CanvasRuns: their
+// specs, routes, connections, templates, schedules and stalled queues.
 import { isSameJson } from '#core/base/same-json.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';
@@ -14,10 +16,10 @@ import { WorkflowAdmission } from './workflow-admission.ts';
 import { WorkflowStatusWriter } from './workflow-status-writer.ts';
 import { workflowWakers } from './workflow-wakers.ts';
 
-/** How many Workflows are reconciled at once. Each needs a few requests to the API server. */
+/** How many Workflows are reconciled concurrently. Each needs a few requests to the API server. */
 const concurrency = 32;
 
-/** The Workflow controller, with the engines of all connections and the events that wake it. */
+/** Creates the controller and the subscriptions that trigger it. */
 export function createWorkflowController(deps: ControllerDeps): ControllerSetup {
   const { reflectors, engines } = deps;
   const routes = new Map<string, UsedRoutes>();
@@ -64,8 +66,9 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
 }
 
 /**
- * Reports a namespace when it is going, or when its silent workers, stalled queues or moved queues change in a way that Workflows show.
- * A stalled queue that is not paused and whose pool can run its pods appears in no Workflow, however long its messages wait.
+ * Reports a namespace when it is being deleted, or when its unresponsive workers, stalled queues or moved queues change
+ * in a way that shows in Workflow status. A stalled queue that is not paused and whose pool can run its pods shows in
+ * no Workflow, however long its messages wait.
  */
 function onUnserved(
   { stalled, stuckPools, reflectors, silent, deletedNamespaces }: ControllerDeps,
@@ -87,7 +90,7 @@ function onUnserved(
   ];
 }
 
-/** Reports the Workflows that wait for a template when it appears. */
+/** When a template is created, enqueues the Workflows that wait for it. */
 function onNewTemplate({ reflectors }: ControllerDeps, enqueue: (key: string) => void): () => void {
   return reflectors.workflowTemplates.subscribe(({ key, previous }) => {
     if (previous !== undefined) return;
@@ -123,14 +126,14 @@ function onConnectionChange(
   return connections.subscribe((ref) => {
     const ready = connections.listReady();
     engines.keepOnly(ready);
-    // Engines are opened for all connections, even without a Workflow there: a run may be left whose Workflow was
-    // deleted while no operator watched.
+    // Engines are opened for all connections, even those without a Workflow, to clean up runs whose Workflow was
+    // deleted while no operator was watching.
     for (const connection of ready) engines.get(connection);
     changed(ref);
   });
 }
 
-/** Reports a namespace when a change concerns the routes of its runs. Routes depend on specs alone. */
+/** Reports a namespace when a spec change affects the routes of its runs. Routes depend only on specs. */
 function onSpecChange(
   { reflectors }: ControllerDeps,
   routes: ReadonlyMap<string, UsedRoutes>,

@@ -1,3 +1,5 @@
+// Writes the status of Workflows to the API server, and that of CanvasRuns to Redis. It throttles the writes, and never
+// overwrites a newer status than the one that a write was computed from.
 import { isObjectless } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -14,7 +16,10 @@ import type { Requeue } from '../../control/controller.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { WriteTurns } from './write-turns.ts';
 
-/** The members that say how a run goes on. They are wrong once the Workflow has ended, even if its run is lost. */
+/**
+ * The status fields that describe a run in progress. They are wrong once the Workflow has ended, even if its run is
+ * lost.
+ */
 const ofLiveRun = [
   'nextDueAt',
   'expectedEnd',
@@ -25,7 +30,7 @@ const ofLiveRun = [
   'detailedProgress',
 ] as const;
 
-/** The members that a run's status has only at times. If the new status lacks one, it is removed. */
+/** The status fields that a run has only at times. If the new status lacks one, it is removed. */
 const passing = [
   ...ofLiveRun,
   'finishedAt',
@@ -39,19 +44,23 @@ const passing = [
   'checkpoint',
 ] as const;
 
-/** Slots per millisecond of rest: the status of a run with 10,000 slots is computed at most every 100 ms. */
+/**
+ * State slots for each millisecond of delay: the status of a run with 10,000 slots is computed at most every 100 ms.
+ */
 const slotsPerRestMs = 100;
 
-/** Runs without an object share 50 statuses a second between their first and their last, and none waits above 10 s. */
+/**
+ * All CanvasRuns together get 50 status updates a second, apart from their first and last. None waits more than 10 s.
+ */
 const objectlessRest = { msPerRun: 20, mostMs: 10_000 };
 
 type WriterDeps = Pick<ControllerDeps, 'client' | 'reflectors' | 'objectless' | 'nowMs' | 'telemetry'>;
 
-/** Writes the statuses of Workflows, rarely, and never over a newer status than the one they were computed from. */
+/** Decides when the status of each run is due, and writes it. */
 export class WorkflowStatusWriter {
   readonly #deps: WriterDeps;
   readonly #writtenAtMs = new Map<string, number>();
-  /** The Workflows whose last write was the first one of its state and round. */
+  /** The Workflows whose last write was a transition: the first one of its state and round. */
   readonly #turned = new Set<string>();
   readonly #computedAtMs = new Map<string, number>();
   readonly #knownSinceMs = new Map<string, number>();
@@ -62,8 +71,8 @@ export class WorkflowStatusWriter {
   }
 
   /**
-   * Writes the completed status if it is due, or returns when to come back. Throws `KubeError`; `Conflict` means that
-   * the Workflow has changed since it was read. `isAwaited`: the run cannot go on before the write.
+   * Writes the complete status if it is due, or returns when to try again. `isAwaited` means that the run cannot
+   * continue before the write. Throws `KubeError`, with `Conflict` if the Workflow has changed since it was read.
    */
   async writeIfDue(
     workflow: Workflow,
@@ -83,7 +92,9 @@ export class WorkflowStatusWriter {
     return { written: true, ...comingBack(next, due, nowMs) };
   }
 
-  /** Shows the progress that tasks report sooner than other changes, up to a limit for all Workflows together. */
+  /**
+   * Writes the progress that tasks report sooner than other changes, within a rate limit for all Workflows together.
+   */
   #sooner(workflow: Workflow, next: WorkflowStatus, due: StatusDue): StatusDue {
     const uid = runUidOf(workflow);
     const pauseMs = reportDueMs(workflow.status, next);
@@ -96,8 +107,8 @@ export class WorkflowStatusWriter {
   }
 
   /**
-   * When the run began, for this operator's clock. `startedAtMs` comes from the clock of the run's Redis, which may be
-   * ahead; then the time when this operator first saw the run counts.
+   * When the run started, by this operator's clock. `startedAtMs` comes from the clock of the run's Redis. If that is
+   * ahead, the time when this operator first saw the run is used.
    */
   #begunAtMs(uid: string, startedAtMs: number, nowMs: number): number {
     const knownSinceMs = this.#knownSinceMs.get(uid) ?? nowMs;
@@ -106,8 +117,8 @@ export class WorkflowStatusWriter {
   }
 
   /**
-   * How long the status need not be computed. Either it could not be written yet, or it was computed just now and the
-   * run has so many slots that computing the status each time would cost as much as driving the run.
+   * How long to delay computing the status. Either it could not be written yet, or it was just computed and the run has
+   * so many state slots that computing it every time would cost as much as driving the run.
    */
   restMs(uid: string, slots: number): number {
     const nowMs = this.#deps.nowMs();
@@ -116,7 +127,7 @@ export class WorkflowStatusWriter {
     return Math.max(0, unwrittenMs, Math.ceil(uncomputedMs));
   }
 
-  /** The same for a run without an object. The more of them are live, the longer each rests. */
+  /** The additional delay for a CanvasRun, which grows with the number of live CanvasRuns. */
   crowdedRestMs(workflow: Workflow): number {
     if (!isObjectless(workflow)) return 0;
     const { objectless, nowMs } = this.#deps;
@@ -125,7 +136,9 @@ export class WorkflowStatusWriter {
     return restMs - (nowMs() - Math.max(this.#writtenAtMs.get(uid) ?? 0, this.#computedAtMs.get(uid) ?? 0));
   }
 
-  /** `ranMs`: the time since its run began, which the status has only roughly. Throws `KubeError`. */
+  /**
+   * Writes immediately. `ranMs` is the time since the run started, which status has only roughly. Throws `KubeError`.
+   */
   async write(workflow: Workflow, next: WorkflowStatus, ranMs?: number): Promise<void> {
     const { nowMs, telemetry = noTelemetry } = this.#deps;
     const [uid, { namespace }] = [runUidOf(workflow), workflow.metadata];
@@ -164,7 +177,7 @@ export class WorkflowStatusWriter {
     else reflectors.workflows.adopt(await this.#patch(client, workflow, patch));
   }
 
-  /** If the API server refuses the result, the rest of the status is written without it. */
+  /** If the API server rejects the `result` field, the rest of the status is written without it. */
   async #patch(client: ControllerDeps['client'], workflow: Workflow, patch: WorkflowStatus): Promise<Workflow> {
     const next = { ...patch, ...defined({ conditions: patch.conditions && withGitOpsCondition(patch.conditions) }) };
     try {
@@ -177,12 +190,12 @@ export class WorkflowStatusWriter {
   }
 }
 
-/** For a Workflow that ends without a run. */
+/** The duration according to status, for a Workflow that ends without a run. */
 function shownSpanMs({ finishedAt = '', startedAt = finishedAt }: WorkflowStatus): number {
   return Date.parse(finishedAt) - Date.parse(startedAt);
 }
 
-/** When to look again: when a write is due, and when the expected end that is shown passes. */
+/** When to reconcile again: when a write is due, or when the `expectedEnd` in status passes. */
 function comingBack(shown: WorkflowStatus | undefined, due: StatusDue, nowMs: number): { readonly again?: Requeue } {
   const untilEndMs = Date.parse(shown?.expectedEnd ?? '') - nowMs;
   // A timer cannot be set for weeks.
@@ -194,7 +207,7 @@ function comingBack(shown: WorkflowStatus | undefined, due: StatusDue, nowMs: nu
 }
 
 /**
- * Members to remove, as `null`. A status without a revision does not come from a run, so it keeps what the run
+ * The fields to remove, as `null`. A status without a revision does not come from a run, so it keeps what the run
  * wrote. If it ends the Workflow, it removes `ofLiveRun`.
  */
 function goneFrom(shown: WorkflowStatus | undefined, next: WorkflowStatus): object {

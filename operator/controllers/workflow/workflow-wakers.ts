@@ -1,3 +1,5 @@
+// Helpers that enqueue all live Workflows and CanvasRuns of a namespace or a connection for reconciliation, after a
+// change that may affect them all.
 import type { Workflow } from '#core/resources/workflow.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
@@ -6,13 +8,13 @@ import { homeGroup, workflowGroups } from '../../observed/object-groups.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { isLive } from './workflow-settings.ts';
 
-/** Ways to wake many live Workflows at once. */
+/** Functions that enqueue groups of live Workflows. */
 export interface WorkflowWakers {
-  /** Wakes all of a namespace. */
+  /** Enqueues all live Workflows of a namespace. */
   readonly enqueueLive: (namespace: string) => void;
-  /** The same, and lets runs that have no route look for one again. */
+  /** Like `enqueueLive`, and also lets runs that have no route look one up again. */
   readonly reroute: (namespace: string) => void;
-  /** Wakes those that are stored on a connection or may wait for it. */
+  /** Enqueues the Workflows whose run is stored on a connection, or that may be waiting for it. */
   readonly enqueueOn: (ref: ConnectionRef) => void;
   readonly close: () => void;
 }

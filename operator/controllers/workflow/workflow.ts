@@ -1,3 +1,6 @@
+// The Workflow controller, which also reconciles CanvasRuns. It plans a Workflow, starts or resumes its run in the
+// engine of its home connection, passes on spec changes such as `cancel`, writes status, and cleans up when the run has
+// ended. The engine sends the tasks.
 import { defined } from '#core/base/defined.ts';
 import { isObjectless } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
@@ -27,29 +30,26 @@ import { completed, emptyStatus, runStatus, restoredStatus, waitingStatus } from
 import { isAskedInVain, isLive, settingsOf } from './workflow-settings.ts';
 import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 
-/** How soon to ask again for a run that another operator drives, in case this one is the leader after all. */
+/** How soon to retry starting a run that another operator drives, in case this one is the leader after all. */
 const beginAgainMs = 1_000;
 
-/** How soon to try again to record an ended run in the history. */
+/** How soon to retry recording an ended run in the history. */
 const recordAgainMs = 1_000;
 
-/** How soon to look again for a missing template, if its creation does not wake the Workflow before. */
+/** How soon to check again for a missing template, if its creation does not wake the Workflow earlier. */
 const templateAgainMs = 5_000;
 
-/** About how long a write of a run's state to Redis takes. */
+/** The typical duration of a write of a run's state to Redis. */
 const acknowledgedMs = 50;
 
 export interface WorkflowControllerDeps extends ControllerDeps, HomeDeps {
   readonly writer: WorkflowStatusWriter;
   readonly admission: WorkflowAdmission;
-  /** Asks for a Workflow to be reconciled. */
+  /** Enqueues a Workflow for reconciliation. */
   readonly enqueue: (key: string) => void;
 }
 
-/**
- * Begins runs, passes changed settings on to them, shows their status, and ends them. In between, the engine drives
- * them.
- */
+/** Reconciles one Workflow or CanvasRun, by its key. */
 export class WorkflowController implements Controller {
   readonly name = 'workflow';
   readonly #deps: WorkflowControllerDeps;
@@ -99,7 +99,8 @@ export class WorkflowController implements Controller {
     const restored = restoredStatus(workflow, this.#deps);
     if (restored !== undefined) return this.#runless.finish(workflow, restored);
     if (unresolvedTemplateOf(workflow.spec) !== undefined) return this.#resolve(workflow);
-    // A change of one queue wakes all Workflows that wait, and planning a thousand steps takes 14 ms.
+    // Reuse the cached outline: a change of one queue wakes all waiting Workflows, and planning a thousand steps takes
+    // 14 ms.
     const known = this.#deps.admission.waitingOutlineOf(workflow);
     const place = known && this.#placeOf(workflow, known);
     return place !== undefined && 'reason' in place
@@ -107,7 +108,7 @@ export class WorkflowController implements Controller {
       : this.#planAndTake(key, workflow);
   }
 
-  /** The home of a run that has room there, or why it waits. */
+  /** Returns the run's home if the run is admitted, or why it waits. */
   #placeOf(workflow: Workflow, outline: RunOutline): FoundHome {
     const home = homeOf(workflow, outline, this.#deps);
     return 'reason' in home ? home : (this.#deps.admission.waitOf(workflow, outline, home.engine) ?? home);
@@ -148,8 +149,8 @@ export class WorkflowController implements Controller {
     this.#begun.note(key, { run: driver.run.key, home: connection.ref, lost, isInDoubt });
     const { settings, view } = driver.run;
     if (settings.cancel && view.state.cancelled === '') this.#events.recordCancel(workflow, view.evaluation);
-    // Only a run without a home gets one, since a home never changes. If another server takes its place, the data in
-    // Redis shows that, not the connection's name.
+    // Only a run without a home gets one, since a home never changes. If another server replaces it, the data in Redis
+    // shows that, not the connection's name.
     const newHome = home === undefined ? connection : undefined;
     const wasWritten = await this.#noteRound(key, workflow, driver, newHome);
     return wasWritten ? undefined : this.#show(key, workflow, driver);
@@ -181,8 +182,8 @@ export class WorkflowController implements Controller {
 
   async #show(key: string, workflow: Workflow, driver: RunDriver): Promise<Requeue | undefined> {
     this.#configure(workflow, driver);
-    // Status never shows changes that Redis has not confirmed: it refuses them if this operator is no longer the
-    // leader.
+    // Status never shows changes that Redis has not confirmed, because Redis rejects them if this operator is no longer
+    // the leader.
     if (driver.run.isAhead) return { requeueAfterMs: acknowledgedMs };
     if (await this.#noteRound(key, workflow, driver)) return undefined;
     const slots = driver.run.view.state.slots.length / slotBytes;
@@ -212,14 +213,14 @@ export class WorkflowController implements Controller {
   }
 
   /**
-   * Writes home, run and round to status before the first message of a round is sent, then lets the round begin. This
-   * costs one write a round. Returns whether status was written.
+   * Writes the home, run id and round to status before the first message of a round is sent, then lets the round start.
+   * This costs one write for each round. Returns whether status was written.
    */
   async #noteRound(key: string, workflow: Workflow, driver: RunDriver, home?: OpenConnection): Promise<boolean> {
     const { round } = driver.run.identity;
     const isNoted = isRoundNoted(workflow, round) && !this.#begun.needsWrite(key, driver);
     const next = isNoted ? undefined : this.#statusOf(key, workflow, driver);
-    // A round that has already ended sends nothing. Its status is written in the usual way, once its result can be
+    // A round that has already ended sends nothing. Its status is written in the normal way, once its result can be
     // read.
     const isWritten = next !== undefined && (home !== undefined || next.finishedAt === undefined);
     if (isWritten) {
@@ -241,14 +242,14 @@ export class WorkflowController implements Controller {
   }
 }
 
-/** An end is shown only when its result can be read and no further round follows. */
+/** Status shows a run as ended only when its result can be read and no further round follows. */
 function hasEnded(driver: RunDriver): boolean {
   return driver.stopped !== undefined || (driver.isConcluded && !driver.run.mayTryAgain);
 }
 
 function isRoundNoted({ status }: Workflow, round: number): boolean {
-  // A greater round was written by an operator that knows more. Two operators that lead at once must not undo each
-  // other's writes.
+  // A higher round was written by an operator with newer state. Two operators that both believe they lead must not undo
+  // each other's writes.
   return status?.home !== undefined && (status.round ?? -1) >= round;
 }
 

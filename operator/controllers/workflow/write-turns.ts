@@ -1,6 +1,7 @@
 /**
- * A token bucket that allows `perSecond` writes a second, and as many at once after a second without writes. If it is
- * empty, each caller gets a turn of its own, in the order of asking.
+ * Rate-limits the status writes that show task progress, across all Workflows. It is a token bucket that allows
+ * `perSecond` writes a second, with a burst of the same size. When it is empty, each caller reserves a future token, in
+ * order of arrival.
  */
 export class WriteTurns {
   readonly #perSecond: number;
@@ -12,7 +13,7 @@ export class WriteTurns {
     this.#perSecond = perSecond;
   }
 
-  /** How long the caller has to wait for its turn. 0 means that it may write now, and uses up the turn. */
+  /** How long the caller must wait for its token. 0 means that it may write now, and consumes the token. */
   waitMs(who: string, nowMs: number): number {
     const turnMs = this.#turns.get(who) ?? this.#next(nowMs);
     if (turnMs > nowMs) this.#turns.set(who, turnMs);

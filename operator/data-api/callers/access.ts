@@ -1,3 +1,5 @@
+// Authorization for the data API: asks the Kubernetes API server whether RBAC allows the caller a request, so that
+// users see only what their own rights permit.
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { Caller } from '#io/kube/caller.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -5,7 +7,7 @@ import { isAllowed } from '#io/kube/reviews.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import type { Target } from '../serving/api-path.ts';
 
-/** Asks Kubernetes whether the caller may do this. Throws `Forbidden` if not. */
+/** Throws `Forbidden` unless the caller may perform the request. */
 export async function requireAccess(client: KubeClient, caller: Caller, target: Target): Promise<void> {
   const { verb, resource, namespace = '', name = '', subresource = '' } = target;
   const group = { group: dataApiGroup, version: dataApiVersion };
@@ -15,7 +17,7 @@ export async function requireAccess(client: KubeClient, caller: Caller, target: 
   throw new ApiFailure('Forbidden', `${what} is forbidden: User "${caller.user}" cannot ${verb} it`);
 }
 
-/** Throws `Forbidden` unless the caller may read the logs of all pods where the target is. */
+/** Throws `Forbidden` unless the caller may read the logs of all pods in the target's namespace, or in the cluster. */
 export async function requirePodLogs(client: KubeClient, caller: Caller, { namespace = '' }: Target): Promise<void> {
   if (await isAllowed(client, caller, { group: '', verb: 'get', resource: 'pods', subresource: 'log', namespace }))
     return;

@@ -1,3 +1,5 @@
+// Authentication for the data API, which is an aggregated Kubernetes API. It accepts only requests that the API server
+// proxies, verified by its client certificate, and takes the user's identity from their headers.
 import type { IncomingMessage } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import type { Caller } from '#io/kube/caller.ts';
@@ -5,7 +7,9 @@ import { ApiFailure } from '../serving/api-failure.ts';
 import { callerIn } from './caller.ts';
 import type { FrontProxy } from './front-proxy.ts';
 
-/** Finds out who asks. Throws `Unauthorized` unless the API server itself passes the request on, and says for whom. */
+/**
+ * Returns the caller. Throws `Unauthorized` unless the API server itself has proxied the request and names the user.
+ */
 export function authenticate({ socket, headersDistinct }: IncomingMessage, proxy: FrontProxy | undefined): Caller {
   const isFromProxy = proxy !== undefined && socket instanceof TLSSocket && isShown(socket, proxy);
   const caller = isFromProxy ? callerIn(headersDistinct, proxy.headers) : undefined;
@@ -13,7 +17,7 @@ export function authenticate({ socket, headersDistinct }: IncomingMessage, proxy
   throw new ApiFailure('Unauthorized', 'only the API server of the cluster may ask: use kubectl, or its address');
 }
 
-/** Whether the other side has shown the certificate of the front proxy. */
+/** Whether the peer has presented the client certificate of the front proxy. */
 function isShown(socket: TLSSocket, { allowedNames }: FrontProxy): boolean {
   if (!socket.authorized) return false;
   const { CN: name } = socket.getPeerCertificate().subject;

@@ -1,17 +1,22 @@
+// Reads the identity of a user (name, UID, groups and extra attributes) from the headers that the Kubernetes API server
+// adds when it proxies a request to the data API.
 import type { Caller } from '#io/kube/caller.ts';
 
-/** The headers in which the API server says who asks, in small letters. The first that is there counts. */
+/** The lower-case names of the identity headers. In each list, the first header that is present counts. */
 export interface CallerHeaders {
   readonly user: readonly string[];
   readonly uid: readonly string[];
   readonly groups: readonly string[];
-  /** What the names of further headers begin with. */
+  /** The prefixes of the headers with extra attributes. */
   readonly extraPrefixes: readonly string[];
 }
 
 type Headers = Readonly<Record<string, readonly string[] | undefined>>;
 
-/** Undefined if the headers name no user. Only for requests that come from the API server. */
+/**
+ * Returns undefined if the headers name no user. Use it only for requests that are verified to come from the API
+ * server.
+ */
 export function callerIn(headers: Headers, names: CallerHeaders): Caller | undefined {
   const [user = ''] = firstOf(headers, names.user);
   if (user === '') return undefined;
@@ -27,7 +32,10 @@ function firstOf(headers: Headers, names: readonly string[]): readonly string[] 
   return names.map((name) => headers[name] ?? []).find((values) => values.length > 0) ?? [];
 }
 
-/** Keys may hold characters that headers may not. They come percent-encoded. */
+/**
+ * Decodes the key of an extra attribute. It is percent-encoded, because it may contain characters that header names may
+ * not.
+ */
 function keyOf(text: string): string {
   try {
     return decodeURIComponent(text);

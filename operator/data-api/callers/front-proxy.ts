@@ -1,3 +1,5 @@
+// Reads the cluster's front proxy configuration: the CA and names of the client certificate with which the API server
+// calls aggregated APIs such as the data API, and the headers in which it names the user.
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -5,14 +7,14 @@ import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import type { CallerHeaders } from './caller.ts';
 
-/** Where every cluster publishes how its API server shows itself to the servers of aggregated APIs. */
+/** The ConfigMap in which every cluster publishes this configuration. */
 const place = { namespace: 'kube-system', name: 'extension-apiserver-authentication' };
 
-/** How the API server shows itself, and says who asks. */
+/** How the API server authenticates itself, and how it names the user. */
 export interface FrontProxy {
-  /** PEM of the authorities that sign its client certificate. */
+  /** The CAs that sign its client certificate, as PEM. */
   readonly ca: string;
-  /** The names that the certificate may have. Empty: any. */
+  /** The common names that the certificate may have. Empty allows any. */
   readonly allowedNames: readonly string[];
   readonly headers: CallerHeaders;
 }

@@ -1,3 +1,5 @@
+// Manages the TLS certificate that the data API presents to the Kubernetes API server. It is stored in a Secret that
+// all pods share, and is renewed after two thirds of its lifetime.
 import { X509Certificate } from 'node:crypto';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -6,17 +8,17 @@ import { objectPath, resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { makeCertificate } from './make-certificate.ts';
 
-/** What the server shows to the API server. All is PEM. */
+/** The serving certificate and its key. All fields are PEM. */
 export interface ServingCertificate {
   readonly certificate: string;
   readonly key: string;
-  /** Those that signed this certificate and the one before, which another pod may still show. */
+  /** The CAs that signed this certificate and the previous one, which another pod may still present. */
   readonly authorities: string;
 }
 
 export interface CertificateKeeperOptions {
   readonly client: KubeClient;
-  /** The Secret, which the chart makes without content. */
+  /** The Secret, which the chart creates empty. */
   readonly secret: ObjectName;
   readonly host: string;
   /** How long a certificate is valid. It is renewed after two thirds of that. */
@@ -28,8 +30,8 @@ interface Secret extends KubeObject {
 }
 
 /**
- * Returns the certificate in the Secret, and renews it when it is due. All pods use the same one. If two renew it at the
- * same time, the first wins, and the other takes over what it wrote.
+ * Returns the certificate in the Secret, and renews it first if that is due. If two pods renew it at the same time, the
+ * first write wins and the other pod adopts it.
  */
 export async function currentCertificate(options: CertificateKeeperOptions): Promise<ServingCertificate> {
   const { client, secret: name, host, lifeMs } = options;

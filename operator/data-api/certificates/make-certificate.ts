@@ -1,3 +1,4 @@
+// Generates the TLS serving certificate of the data API, signed by a single-use CA.
 import 'reflect-metadata';
 import { webcrypto } from 'node:crypto';
 import {
@@ -12,7 +13,7 @@ import {
   X509CertificateGenerator,
 } from '@peculiar/x509';
 
-/** A certificate for one host, and the authority that signed it. All is PEM. */
+/** A certificate for one host, and the CA that signed it. All fields are PEM. */
 export interface MadeCertificate {
   readonly certificate: string;
   readonly key: string;
@@ -22,12 +23,12 @@ export interface MadeCertificate {
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const;
 const signingAlgorithm = { name: 'ECDSA', hash: 'SHA-256' } as const;
 
-/** Clocks of other machines may be slow. */
+/** Certificates are backdated by this much, because the clocks of other machines may be behind. */
 const EARLIER_MS = 3_600_000;
 
 /**
- * Makes a certificate and a new authority for it. The authority's key is forgotten at once, so nobody can ever sign
- * another certificate with it.
+ * Generates a certificate and a new CA for it. The CA's key is discarded immediately, so nobody can ever sign another
+ * certificate with it.
  */
 export async function makeCertificate(host: string, lifeMs: number, nowMs = Date.now()): Promise<MadeCertificate> {
   const [authority, own] = await Promise.all([makeKeys(), makeKeys()]);
@@ -51,7 +52,7 @@ export async function makeCertificate(host: string, lifeMs: number, nowMs = Date
   });
   const signed = await X509CertificateGenerator.create({
     ...shared,
-    // A common name may have 64 characters. Hosts may be longer, and nobody reads them there any more.
+    // A common name is limited to 64 characters. Host names may be longer, and clients no longer read them from there.
     subject: 'CN=arpeggio-data-api',
     publicKey: own.publicKey,
     extensions: [

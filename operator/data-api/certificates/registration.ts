@@ -1,3 +1,5 @@
+// Registers the data API with the Kubernetes API server by creating its APIService object, and keeps the CA bundle in
+// it up to date.
 import { dataApiGroup, dataApiRegistration, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { Log } from '#core/base/log.ts';
 import { unreachableSince, type ApiService } from '#io/kube/api-service.ts';
@@ -11,17 +13,18 @@ export interface RegistrationOptions {
   readonly service: { readonly namespace: string; readonly name: string };
   /** The port of this pod. */
   readonly port: number;
-  /** The ClusterRole of the chart with which the registration goes. */
+  /** The chart's ClusterRole that owns the APIService, so that both are deleted together. */
   readonly owner: string;
 }
 
-/** After the operator removed the registration, it is made again after this time, and then after twice as long each time. */
+/** The backoff before the APIService is created again after the operator has removed it. It doubles each time. */
 const [FIRST_WAIT_MS, LONGEST_WAIT_MS] = [30_000, 3_600_000];
 
 /**
- * Tells the API server to pass requests for our group on to this server. The chart cannot do it: a registration whose
- * server is away delays the deletion of every namespace, so it must come after the server and go before it. The operator
- * removes it when the API server cannot reach us (`operator/maintenance/unreachable-data-api.ts`).
+ * Makes the API server proxy requests for our group to this server. The chart cannot do that: an APIService whose
+ * server is unavailable delays the deletion of every namespace, so it must be created after the server and removed
+ * before it. The operator removes it when the API server cannot reach this server
+ * (`operator/maintenance/unreachable-data-api.ts`).
  */
 export class Registration {
   readonly #options: RegistrationOptions;
@@ -33,7 +36,7 @@ export class Registration {
     this.#options = options;
   }
 
-  /** Registers the server with these authorities for its certificate, unless that is already so. */
+  /** Creates or updates the APIService with these CAs, unless it is up to date. */
   async keep(authorities: string): Promise<void> {
     const { client, log, port } = this.#options;
     const found = await readClusterObject<ApiService>(client, resources.apiServices, dataApiRegistration);
@@ -63,7 +66,7 @@ export class Registration {
       metadata: { name: dataApiRegistration, ...(role === undefined ? {} : { ownerReferences }) },
       spec: {
         ...{ group: dataApiGroup, version: dataApiVersion, caBundle },
-        // Behind all others: another API with the same names goes first.
+        // Low priorities, so that another API with the same resource names takes precedence.
         ...{ groupPriorityMinimum: 100, versionPriority: 10 },
         service: { ...service, port: 443 },
       },

@@ -1,3 +1,5 @@
+// Keeps mutual TLS between the data API and the Kubernetes API server working while certificates rotate on both sides.
+// It periodically renews the serving certificate, updates the APIService, and reloads the front proxy's CA.
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { processTimers, rest } from '#io/process-timers.ts';
@@ -16,13 +18,13 @@ export interface UpkeepOptions {
   readonly signal: AbortSignal;
 }
 
-/** What the two servers know of each other: our certificate there, and that of the front proxy here. */
+/** What mutual TLS needs: this server's certificate, and the configuration of the front proxy. */
 export interface Acquaintance {
   readonly certificate: ServingCertificate;
   readonly frontProxy: FrontProxy | undefined;
 }
 
-/** Keeps API server and data API acquainted, while certificates are renewed on both sides. */
+/** Loads the TLS settings at startup, and refreshes them in the background. */
 export class Upkeep {
   readonly #options: UpkeepOptions;
   readonly #registration: Registration;
@@ -34,12 +36,12 @@ export class Upkeep {
     this.#registration = new Registration({ client, log, service, port: config.port, owner: config.ownerName });
   }
 
-  /** Reads what the server needs to open. Tries until that is possible. */
+  /** Loads what the server needs to start listening. Retries until it succeeds. */
   begin(): Promise<Acquaintance> {
     return this.#untilDone(() => this.#read());
   }
 
-  /** Registers the server, and from then on renews what is due, until the signal aborts. */
+  /** Registers the server, and then renews whatever is due until the signal aborts. */
   async keep(server: ApiServer, known: Acquaintance): Promise<{ readonly running: Promise<void> }> {
     await this.#untilDone(() => this.#registration.keep(known.certificate.authorities));
     return { running: this.#run(server, known) };
@@ -49,7 +51,7 @@ export class Upkeep {
     const { config, signal } = this.#options;
     let known = begun;
     while (await hasRested(config.lookEveryMs, signal)) {
-      // A failure is logged and tried again. What the server has is good for days.
+      // A failure is logged and retried. The current certificates remain valid for days.
       known = await this.#untilDone(() => this.#renew(server, known)).catch(() => known);
     }
   }
@@ -61,7 +63,7 @@ export class Upkeep {
       server.setFrontProxy(next.frontProxy);
     }
     if (next.certificate.certificate !== known.certificate.certificate) {
-      // The API server hears of the new authority within moments. Until then it needs the old certificate.
+      // The API server learns of the new CA within moments. Until then it accepts only the old certificate.
       await hasRested(Math.min(5_000, this.#options.config.lookEveryMs), this.#options.signal);
       server.setCertificate(next.certificate);
       this.#options.log.info({}, 'the certificate of the data API was renewed');

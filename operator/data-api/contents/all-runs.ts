@@ -1,5 +1,6 @@
-// Shows the runs without an object of one connection: those of the engine, and the worker-driven ones, whose status is made
-// from their records. A run moves only from the second store to the first, so the records are always asked first.
+// Reads the CanvasRuns of one connection for the data API, from two stores: the records of worker-driven runs, whose
+// status is derived on request, and the runs that the engine drives. A run only ever moves from the records to the
+// engine's store, so the records are always read first.
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { withSchedule } from '#core/sent-canvases/recorded-state.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
@@ -22,7 +23,7 @@ export interface RunSources extends ReadingContext {
   readonly results: Pick<ResultStore, 'read' | 'glance'>;
 }
 
-/** For one request. */
+/** One instance serves one request. */
 export class AllRuns implements ObjectlessReader {
   readonly #sources: RunSources;
   #showsResults: Promise<boolean> | undefined;
@@ -46,7 +47,7 @@ export class AllRuns implements ObjectlessReader {
     const listed = page.flatMap(({ name, atMs, run = shown.get(name)?.run }) =>
       run ? [{ atMs, run: abridged(run) }] : [],
     );
-    // An empty page would look like the end.
+    // Continues with the next page, because an empty page would look like the end of the list.
     return listed.length > 0 || page.length === 0 ? listed : this.list(shelf, { ...asked, after: page.at(-1) });
   }
 
@@ -62,7 +63,10 @@ export class AllRuns implements ObjectlessReader {
     return (record && (await this.#show(record))?.run) ?? store.read(name);
   }
 
-  /** The state of a run that the run store does not have. Undefined if the engine has taken the run over since. */
+  /**
+   * Returns the state of a run that is not in the engine's run store. Undefined if the engine has taken the run over
+   * since.
+   */
   async readState({ metadata: { name, uid } }: ObjectlessRun): Promise<StoredRun | undefined> {
     const { store } = this.#sources;
     const [record] = await store.records.read([name], 'WithMessage');

@@ -1,9 +1,11 @@
+// Validates a patch of a DeadLetter. The only allowed change is the label `send=again`, which sends the message again.
+// It is rejected with advice if the message is unreadable, has expired or belongs to a Workflow.
 import { msOf } from '#core/base/iso-date.ts';
 import { fieldsOf } from '#core/base/json-fields.ts';
 import type { FoundLetter } from '#core/queue-contents/show-dead-letter.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 
-/** Throws unless the change asks to send a dead letter again, and that makes sense. */
+/** Throws `Invalid` unless the patch requests a resend, and a resend makes sense. */
 export function requireSendAgain(change: unknown, { object, facts }: FoundLetter): void {
   if (!isSendAgain(change)) {
     const way = `kubectl label deadletter ${object.metadata.name} send=again`;

@@ -1,3 +1,5 @@
+// Serves the Backlog resource of the data API (`kubectl get backlogs`): how many messages wait in each TaskQueue,
+// counted in the broker on request. Deleting a Backlog purges the queue.
 import { defined } from '#core/base/defined.ts';
 import { isSelected } from '#core/queue-contents/selector.ts';
 import {
@@ -18,10 +20,13 @@ import { strayQueues } from '../waiting/stray-queues.ts';
 import type { OpenQueue, QueueDoor } from './queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
-/** Pages ask for a backlog again and again, and so many names are counted within a tenth of a second. */
+/**
+ * Maximum number of messages that are counted by task name. The dashboard polls backlogs, and this many take under a
+ * tenth of a second.
+ */
 const MOST_COUNTED = 20_000;
 
-/** `kubectl get backlogs`: how much waits in each TaskQueue. To delete one is to purge the queue. */
+/** A list has only totals. A single Backlog also has counts by task name and by key. */
 export class Backlogs implements ServedResource<Backlog> {
   readonly kind = 'Backlog';
   readonly plural = 'backlogs';
@@ -121,7 +126,7 @@ function keyedCounts(
   inBroker: number,
   { connection }: OpenQueue,
 ): Pick<BacklogFields, 'parked' | 'merged' | 'beyondMaxParked'> {
-  // The messages of a broker that shows them are in Redis already, so no bound keeps them out.
+  // A broker that can list its waiting messages has them in Redis already, so `maxParked` keeps none out.
   const isBound = isFull && !connection.broker.traits.canListWaiting && inBroker > parked;
   return { parked, merged, ...(isBound ? { beyondMaxParked: inBroker - parked } : {}) };
 }
@@ -132,7 +137,7 @@ async function countNames({ contents }: OpenQueue): Promise<Pick<Backlog, 'tasks
   let counted = 0;
   while (counted < MOST_COUNTED && performance.now() < endsAtMs) {
     const step = await search.next(1);
-    // The schedule follows the first stage.
+    // Only the first stage is counted. The schedule comes after it.
     if (step === undefined || search.place.stage > 0) break;
     counted += step.looked;
   }

@@ -1,3 +1,5 @@
+// Serves the CacheEntry resource of the data API (`kubectl get cacheentries`): the cached results of tasks with
+// `cache`, read from the Redis of each connection. Deleting an entry invalidates it.
 import { entryColumns, showEntry, type ShownEntry } from '#core/cache/show-entry.ts';
 import { isSelected } from '#core/queue-contents/selector.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
@@ -11,17 +13,17 @@ import { invalidToken } from '../serving/continue-token.ts';
 import type { QueueDoor } from './queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
-/** A page ends at about this many entries, also for whoever asks for everything at once. */
+/** The approximate maximum page size, which also applies to requests without a limit. */
 const MOST = 10_000;
 
 interface CachePlace {
-  /** `namespace/connection`. Places are listed in this order. */
+  /** `namespace/connection`. Caches are listed in this order. */
   readonly name: string;
   readonly namespace: string;
   readonly store: RedisCacheStore;
 }
 
-/** `kubectl get cacheentries`: the results that tasks with `cache` have left. */
+/** Lists, gets and deletes cache entries. */
 export class CacheEntries implements ServedResource<ShownEntry> {
   readonly kind = 'CacheEntry';
   readonly plural = 'cacheentries';
@@ -36,7 +38,7 @@ export class CacheEntries implements ServedResource<ShownEntry> {
     this.#door = door;
   }
 
-  /** `after` is the name of a place and a cursor of Redis. */
+  /** The continue token `after` is the name of a cache plus a Redis cursor. */
   async list(selection: Selection): Promise<Page<ShownEntry>> {
     const { namespace, limit = MOST, after = ' 0' } = selection;
     const [, first = '', begin] = /^(\S*) (\d+)$/.exec(after) ?? [];
@@ -67,7 +69,7 @@ export class CacheEntries implements ServedResource<ShownEntry> {
     return (await this.removeAll(ref.namespace, [ref.name])) > 0;
   }
 
-  /** Fails if a connection of the namespace does not work, because its entries would stay unnoticed. */
+  /** Fails if a connection of the namespace does not work, because its entries would otherwise remain unnoticed. */
   async removeAll(namespace: string, names: readonly string[]): Promise<number> {
     const warnings: string[] = [];
     let dropped = 0;
@@ -77,7 +79,7 @@ export class CacheEntries implements ServedResource<ShownEntry> {
     return dropped;
   }
 
-  /** The caches of the connections that TaskQueues use. Two connections may lead to the same one. */
+  /** Returns the caches of the connections that TaskQueues use. Two connections may share one cache. */
   async #placesIn(namespace: string | undefined, warnings: string[]): Promise<readonly CachePlace[]> {
     const queues = await this.#door.list(namespace);
     const connections = new Map(queues.map((each) => [`${each.metadata.namespace}/${each.spec.connection}`, each]));

@@ -1,3 +1,5 @@
+// Serves the CanvasRun resource of the data API (`kubectl get canvasruns`): the runs of sent canvases that have no
+// Workflow object and exist only in Redis. A patch asks the operator to cancel, retry or promote one.
 import { errorText } from '#core/base/error-text.ts';
 import { uidIn, wishIn } from '#core/queue-contents/canvas-run-change.ts';
 import {
@@ -26,14 +28,14 @@ import { invalidToken } from '../serving/continue-token.ts';
 import type { ObjectlessDoor, ObjectlessPlace } from './objectless-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
-/** The largest page, also for whoever asks for everything at once. */
+/** The maximum page size, which also applies to requests without a limit. */
 const MOST = 10_000;
 const [FEWEST_AT_ONCE, AT_ONCE] = [100, 500];
 
-/** A page ends after this time even if it is not full. The dashboard searches as the user types. */
+/** A page ends after this time even if it is not full, because the dashboard searches as the user types. */
 const PAGE_MS = 5_000;
 
-/** One list in one Redis. Lists are gone through in the order of their keys. */
+/** One list of runs in one Redis. The lists are read in the order of their keys. */
 interface Part {
   readonly key: string;
   readonly shelf: RunShelf;
@@ -44,7 +46,7 @@ interface Part {
 /** Where a page ended. */
 type Mark = NonNullable<ShelfPage['after']> & { readonly key: string };
 
-/** `kubectl get canvasruns`: runs without a Workflow. Live ones come first, then failures, then successes. */
+/** Lists live runs first, then failed ones, then successful ones. */
 export class CanvasRuns implements ServedResource<CanvasRun> {
   readonly kind = 'CanvasRun';
   readonly plural = 'canvasruns';
@@ -65,7 +67,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     const { name, isWanted } = asked.value;
     if (name !== undefined) return this.#named(namespace, name, isWanted);
     const from = after === undefined ? undefined : markIn(after);
-    // By UID, since a run may end and move to another list meanwhile.
+    // Keyed by UID, because a run may end and move to another list during the request.
     const items = new Map<string, CanvasRun>();
     const warnings: string[] = [];
     const endsAtMs = performance.now() + PAGE_MS;
@@ -88,7 +90,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     return (await this.#find(ref))?.shown;
   }
 
-  /** Leaves a request for the operator, so the run that it returns does not show the change yet. */
+  /** Stores a request for the operator, so the returned run does not show the change yet. */
   async change(ref: ObjectRef, change: unknown, isDryRun: boolean): Promise<CanvasRun | undefined> {
     const found = await this.#find(ref);
     if (found?.shown === undefined) return undefined;
@@ -119,7 +121,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     return { items: items.filter(isWanted).map(abridgeCanvasRun), warnings };
   }
 
-  /** The id under which the client sent the canvas counts as its name. */
+  /** The id under which the client sent the canvas is accepted as its name. */
   async #find({ namespace, name }: ObjectRef) {
     const named = name.startsWith('canvas-') ? await this.#door.find({ namespace, name }) : undefined;
     const found = named ?? (await this.#door.find({ namespace, name: workflowNameOf(name) }));
@@ -147,7 +149,7 @@ function partsOf(
   return parts.sort((one, other) => (one.key < other.key ? -1 : 1));
 }
 
-/** Adds to `warnings` which lists cannot be read, and goes on. */
+/** Skips lists that cannot be read, and adds a warning for each. */
 async function* runsIn(
   parts: readonly Part[],
   from: Mark | undefined,
@@ -185,7 +187,7 @@ async function* runsOf(
   }
 }
 
-/** Undefined for what no operator has written. A list of all namespaces must not fail because of the Redis of one. */
+/** Returns undefined for malformed data. A list across all namespaces must not fail because of the Redis of one. */
 function shownIn({ namespace, queues }: ObjectlessPlace, run: ObjectlessRun): CanvasRun | undefined {
   const sent = sentCanvasOf(run);
   const isSound = Array.isArray(run.status?.conditions ?? []);

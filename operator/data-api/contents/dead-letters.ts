@@ -1,3 +1,5 @@
+// Serves the DeadLetter resource of the data API (`kubectl get deadletters`): messages that no worker could handle,
+// read from the dead letter list of each queue. Deleting one discards it, and the label `send=again` sends it again.
 import {
   deadLetterColumns,
   showDeadLetter,
@@ -22,7 +24,7 @@ const listed: ListedKind<DeadLetter> = {
   fieldsOf: ({ queue, task, taskId, reason }) => ({ queue, task, taskId, reason }),
 };
 
-/** `kubectl get deadletters`: messages that no worker could handle. To change one means to send it again. */
+/** Lists, gets, deletes and resends dead letters. */
 export class DeadLetters implements ServedResource<DeadLetter> {
   readonly kind = 'DeadLetter';
   readonly plural = 'deadletters';

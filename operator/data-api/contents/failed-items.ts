@@ -1,3 +1,5 @@
+// Finds the input items of failed map tasks, so that the data API can show which items failed. The items are read from
+// Redis on demand, out of the results from which the maps took them.
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { ShownItem } from '#core/resources/queue-contents/workflow-task.ts';
@@ -7,13 +9,13 @@ import { itemsWithoutValues, itemsWithValues } from '#core/workflow/status/membe
 import type { TaskSlot } from '#core/workflow/status/step-rows.ts';
 import { isUnavailable } from '#core/workflow/values/value-failure.ts';
 
-/** For one page. Beyond these, items are shown without their values. */
+/** The limits for one page on what is read and what is shown. Beyond them, items are shown without their values. */
 const [mostRead, mostShown] = [limits.listBytes, 4 * 2 ** 20];
 const textsAtOnce = 16;
 
 export type ReadTexts = (slots: readonly number[]) => Promise<ReadonlyMap<number, JsonText>>;
 
-/** Finds the items of tasks in the results from which their maps took them. For one page of tasks. */
+/** One instance serves one page of tasks. */
 export class FailedItems {
   readonly #view: Pick<RunView, 'plan' | 'state'>;
   readonly #read: ReadTexts;
@@ -23,7 +25,7 @@ export class FailedItems {
   #shownLength = 0;
 
   constructor({ plan, state }: Pick<RunView, 'plan' | 'state'>, read: ReadTexts) {
-    // A number stands for a text that has to be fetched.
+    // A number is a placeholder for a text that has to be fetched.
     const kept = { get: (slot: number) => (this.#texts.has(slot) ? this.#texts.get(slot) : 1) };
     this.#view = { plan, state: { ...state, kept, items: new Map() } };
     this.#read = read;
@@ -43,7 +45,7 @@ export class FailedItems {
     return itemsWithoutValues(this.#view, task);
   }
 
-  /** Returns whether more is known now. */
+  /** Returns whether any further text is known now. */
   async #fetch(slots: readonly number[]): Promise<boolean> {
     const known = this.#texts.size;
     const wanted = slots.filter((slot) => !this.#texts.has(slot));

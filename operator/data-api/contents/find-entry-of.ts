@@ -1,3 +1,5 @@
+// Resolves the name of a DeadLetter or QueuedTask, `<queue>-<digest>`, to its open queue and its list entry, for
+// requests that get, delete or patch a single object.
 import { placeOf } from '#core/queue-contents/content-name.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { RemovableEntry } from '#io/brokers/queue-contents.ts';
@@ -21,7 +23,7 @@ export interface NamedPlace {
   readonly mark: string;
 }
 
-/** Opens the queue that an object's name leads to. Throws `ServiceUnavailable` if its broker is away. */
+/** Opens the queue that an object's name refers to. Throws `ServiceUnavailable` if its broker is unavailable. */
 export async function placeNamed({ door, gone }: Finder, ref: ObjectRef): Promise<NamedPlace | undefined> {
   const { namespace, name } = ref;
   const place = gone.has(ref) ? undefined : placeOf(name);
@@ -32,7 +34,7 @@ export async function placeNamed({ door, gone }: Finder, ref: ObjectRef): Promis
   return { taskQueue, queue: opened.value, mark: place.mark };
 }
 
-/** Finds the dead letter that an object shows, by the object's name. */
+/** Finds a dead letter by the name of its object. */
 export async function findEntryOf(finder: Finder, ref: ObjectRef): Promise<FoundEntry | undefined> {
   const place = await placeNamed(finder, ref);
   const found = await place?.queue.contents.dead.find(place.mark);

@@ -1,3 +1,5 @@
+// Finds the stores in which the data API looks for the history of ended runs: the Redis of each connection that a
+// namespace's TaskQueues use, and PostgreSQL if it is configured.
 import type { HistoryStore } from '#io/history/history-store.ts';
 import type { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import { redisHistoryStore } from '#io/history/redis/redis-history.ts';
@@ -8,7 +10,7 @@ import type { QueueDoor } from './queue-door.ts';
 /** A store with ended runs of a namespace. */
 export interface HistoryPlace {
   readonly namespace: string;
-  /** The connection Secret that leads to it. Undefined for PostgreSQL. */
+  /** The name of its connection Secret. Undefined for PostgreSQL. */
   readonly connection: string | undefined;
   readonly store: HistoryStore;
 }
@@ -16,13 +18,13 @@ export interface HistoryPlace {
 export interface HistoryDoor {
   readonly client: KubeClient;
   readonly door: Pick<QueueDoor, 'list' | 'visit' | 'mayShow'>;
-  /** Set if the chart names a PostgreSQL. */
+  /** Set if the chart configures a PostgreSQL. */
   readonly postgres: PostgresHistory | undefined;
 }
 
 /**
- * Where the ended runs of a namespace are, or of all: in the Redis of each connection that its TaskQueues use, and in
- * PostgreSQL.
+ * Returns the history stores of a namespace, or of all namespaces. Adds a warning for each connection that does not
+ * work.
  */
 export async function historyPlaces(
   { client, door, postgres }: HistoryDoor,
@@ -41,7 +43,7 @@ export async function historyPlaces(
     const { results, settings, resultsRunId } = connection;
     const { resultKeyPrefix: prefix } = settings;
     const store = redisHistoryStore({ client: results, prefix, namespaceUid: uids.get(home) ?? '' });
-    // Two connections may lead to the same place.
+    // Two connections may refer to the same store.
     const key = JSON.stringify([home, resultsRunId, results.options.db, prefix]);
     places.set(key, { namespace: home, connection: connection.ref.name, store });
     return Promise.resolve(false);

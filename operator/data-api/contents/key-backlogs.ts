@@ -1,3 +1,5 @@
+// Serves the KeyBacklog resource of the data API (`kubectl get keybacklogs`): the backlog of a keyed queue, with the
+// values of its busiest keys.
 import { keyBacklogColumns, type KeyBacklog } from '#core/queue-contents/show-backlog.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
@@ -7,7 +9,7 @@ import { countBacklog, countKeys, openOrFail, selectedQueues } from './backlogs.
 import type { OpenQueue, QueueDoor } from './queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
-/** `kubectl get keybacklogs`: the busiest keys by name. It is a kind of its own because Kubernetes gives rights by kind. */
+/** Separate from Backlog, because keys are user data and Kubernetes grants rights by kind. */
 export class KeyBacklogs implements ServedResource<KeyBacklog> {
   readonly kind = 'KeyBacklog';
   readonly plural = 'keybacklogs';

@@ -1,3 +1,5 @@
+// Lists the names of a namespace's Workflows and live CanvasRuns, and whether each has ended, so that the data API
+// knows which runs to open for a list of tasks. The result is cached for two seconds.
 import type { KubeClient } from '#io/kube/client.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import type { ObjectlessDoor } from './objectless-door.ts';
@@ -8,9 +10,9 @@ export interface ListedWorkflow {
 }
 
 export interface Listed {
-  /** In the order of the alphabet. */
+  /** In alphabetical order. */
   readonly workflows: readonly ListedWorkflow[];
-  /** How many live runs without a Workflow are left out. */
+  /** How many live CanvasRuns are omitted. */
   readonly others: number;
 }
 
@@ -19,13 +21,16 @@ interface Table {
   readonly rows: readonly { readonly cells: readonly unknown[] }[] | null;
 }
 
-/** How long the Workflows of a namespace are remembered. */
+/** How long the list of a namespace is cached. */
 const FRESH_MS = 2_000;
 
-/** So many of the newest live runs are listed for each connection, and as many small ones. Each has to be opened. */
+/**
+ * Maximum number of the newest live CanvasRuns that are listed per connection, and likewise of worker-driven ones. Each
+ * has to be opened.
+ */
 const MOST_LIVE = 10_000;
 
-/** The names of Workflows, and which of them have ended: the columns that kubectl prints, without the objects. */
+/** Requests only the columns that kubectl prints, which is cheaper than the full objects. */
 export class ListedWorkflows {
   readonly #client: KubeClient;
   readonly #known = new Map<string, { readonly atMs: number; readonly listed: Promise<Listed> }>();
@@ -42,12 +47,12 @@ export class ListedWorkflows {
     for (const [key, { atMs }] of this.#known) if (nowMs - atMs > FRESH_MS) this.#known.delete(key);
     const known = this.#known.get(namespace) ?? { atMs: nowMs, listed: this.#read(namespace) };
     this.#known.set(namespace, known);
-    // The next caller asks again.
+    // A failure is not cached, so the next caller tries again.
     known.listed.catch(() => this.#known.delete(namespace));
     return known.listed;
   }
 
-  /** Of the runs without a Workflow only live ones count: thousands end each minute. */
+  /** Of the CanvasRuns only the live ones are listed, because thousands may end each minute. */
   async #read(namespace: string): Promise<Listed> {
     const live = await this.#objectless.askNames(namespace, (names) => names.live(MOST_LIVE));
     const listed = [
@@ -65,7 +70,7 @@ async function readTable(client: KubeClient, namespace: string): Promise<readonl
   const text = await client.call({
     method: 'GET',
     path: collectionPath(resources.workflows, namespace),
-    // From the memory of the API server, which may be a moment behind.
+    // Served from the API server's cache, which may be slightly behind.
     query: { includeObject: 'None', resourceVersion: '0' },
     accept: 'application/json;as=Table;g=meta.k8s.io;v=v1',
   });

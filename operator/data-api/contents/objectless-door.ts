@@ -1,3 +1,5 @@
+// The data API's access to CanvasRuns, the runs that have no Workflow object. It finds and opens their stores in Redis:
+// one for each connection that has a TaskQueue for canvases.
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { KeptCosts } from '#io/cost/kept-costs.ts';
@@ -11,14 +13,14 @@ import { AllRuns } from './all-runs.ts';
 import type { QueueDoor } from './queue-door.ts';
 import type { ObjectRef } from './served-resource.ts';
 
-/** The runs without an object that came through one connection of one namespace. */
+/** The store of the CanvasRuns that came through one connection of one namespace. */
 export interface ObjectlessPlace {
   readonly namespace: string;
   readonly connection: string;
   readonly store: AllRuns;
   readonly names: RunNames;
   readonly costs: KeptCosts;
-  /** All TaskQueues of the namespace, as they were a moment ago. */
+  /** All TaskQueues of the namespace, from a short-lived cache. */
   readonly queues: readonly TaskQueue[];
 }
 
@@ -28,10 +30,10 @@ interface Home {
   readonly queues: readonly TaskQueue[];
 }
 
-/** How long the queues of a namespace are remembered: a list of tasks opens hundreds of runs. */
+/** How long the queues of a namespace are cached, because one list of tasks opens hundreds of runs. */
 const FRESH_MS = 1_000;
 
-/** Finds the stores of runs without an object: one for each connection with a TaskQueue for canvases. */
+/** Finds the stores of CanvasRuns, and single runs in them. */
 export class ObjectlessDoor {
   readonly #client: KubeClient;
   readonly #door: Pick<QueueDoor, 'list' | 'visit'>;
@@ -42,7 +44,7 @@ export class ObjectlessDoor {
     this.#door = door;
   }
 
-  /** Of a namespace, or of all. Adds to `warnings` which connections do not work. */
+  /** Returns the stores of a namespace, or of all namespaces. Adds a warning for each connection that does not work. */
   async places(namespace: string | undefined, warnings: string[]): Promise<readonly ObjectlessPlace[]> {
     const homes = new Map((await this.#homesIn(namespace)).map((home) => [home.queue, home]));
     const places: ObjectlessPlace[] = [];
@@ -68,7 +70,7 @@ export class ObjectlessDoor {
     const warnings: string[] = [];
     for (const place of await this.places(namespace, warnings)) {
       const run = await place.store.read(name);
-      // The namespace is that of the store, whatever the stored text says.
+      // The namespace is that of the store, whatever the stored data says.
       if (run !== undefined) return { ...place, run: { ...run, metadata: { ...run.metadata, namespace } } };
     }
     const [unreachable] = warnings;
@@ -76,7 +78,7 @@ export class ObjectlessDoor {
     return undefined;
   }
 
-  /** Asks each store of a namespace for names. Leaves out what cannot be read. */
+  /** Runs a query for run names on each store of a namespace. Skips stores that cannot be read. */
   async askNames<T>(namespace: string, ask: (names: RunNames) => Promise<T>): Promise<readonly T[]> {
     const read = await Promise.allSettled((await this.places(namespace, [])).map(({ names }) => ask(names)));
     return read.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));

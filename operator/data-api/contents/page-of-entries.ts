@@ -1,3 +1,5 @@
+// Paginates the dead letters of TaskQueues for the data API, queue by queue, and applies the request's selectors. The
+// continue token names the last entry, so a list can be resumed even if entries were removed in between.
 import type { ApiObject } from '#core/queue-contents/api-object.ts';
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import { isSelected, type Requirement } from '#core/queue-contents/selector.ts';
@@ -7,22 +9,22 @@ import { decodeToken, encodeToken, invalidToken } from '../serving/continue-toke
 import type { OpenQueue, QueueDoor } from './queue-door.ts';
 import type { Page, Selection } from './served-resource.ts';
 
-/** How objects are made from the entries of a queue. */
+/** How objects are built from the entries of a queue. */
 export interface ListedKind<Item> {
   /** `position` counts the entries of the queue from 1. */
   readonly show: (entry: ListEntry, queue: OpenQueue, position: number) => Item;
-  /** The fields that a `fieldSelector` may name, beside the name and the namespace. */
+  /** The fields that a `fieldSelector` may use, besides the name and the namespace. */
   readonly fieldsOf: (item: Item) => Readonly<Record<string, string>>;
 }
 
-/** Where a page ended: in which queue, after how many of its entries, and which was the last of them. */
+/** Where a page ended: in which queue, after how many of its entries, and the mark of the last entry. */
 interface Place {
   readonly queue: string;
   readonly passed: number;
   readonly mark: string;
 }
 
-/** Lists the dead letters of TaskQueues, queue by queue. */
+/** Returns one page of dead letters. */
 export async function pageOfEntries<Item extends ApiObject>(
   door: QueueDoor,
   selection: Selection,
@@ -41,7 +43,7 @@ export async function pageOfEntries<Item extends ApiObject>(
   return { items, warnings, next };
 }
 
-/** Adds what a queue has to the page. Returns the last entry if the page is full. */
+/** Adds the entries of a queue to the page. Returns the last entry if the page is full. */
 async function collect<Item extends ApiObject>(
   items: Item[],
   { queue, start }: { readonly queue: OpenQueue; readonly start: number },
@@ -57,8 +59,9 @@ async function collect<Item extends ApiObject>(
 }
 
 /**
- * How many entries to skip on the next page. The queue may have become shorter since: then the last entry that was shown
- * is looked for. If it is gone too, the queue is shown from its beginning: twice is better than never.
+ * Returns how many entries to skip for the next page. The list may have become shorter, so the last entry that was
+ * shown is searched for. If that was removed too, the list restarts from its beginning, because showing an entry twice
+ * is better than missing it.
  */
 async function resume(queue: OpenQueue, { passed, mark }: Place): Promise<number> {
   for (const start of [Math.max(0, passed - 1), 0]) {
@@ -70,7 +73,7 @@ async function resume(queue: OpenQueue, { passed, mark }: Place): Promise<number
   return 0;
 }
 
-/** Whether the selectors let this queue have any object, and it was not on an earlier page. */
+/** Whether the selectors can match an object of this queue, and earlier pages have not finished the queue. */
 function mayHold(taskQueue: TaskQueue, { labels, fields }: Selection, after: Place | undefined): boolean {
   if (after !== undefined && keyOf(taskQueue) < after.queue) return false;
   const isOfQueue = ({ key }: Requirement): boolean => key === 'queue';

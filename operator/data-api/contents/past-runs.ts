@@ -1,3 +1,5 @@
+// Reads the history of ended runs for the data API. It merges the sorted lists of all history stores, in Redis and
+// PostgreSQL, into one stream without duplicates, latest first.
 import { errorText } from '#core/base/error-text.ts';
 import type { PastDetails } from '#core/history/past-run.ts';
 import { namedRunOf } from '#core/queue-contents/show-past-workflow.ts';
@@ -12,24 +14,24 @@ export interface PastRun extends StoredSummary {
 }
 
 /**
- * How many runs are read from a store at once. A list of all namespaces begins with a page of each store, so with many
- * stores each page is smaller: together they have no more runs than this.
+ * The limits on how many runs are read from a store per request. A list across all namespaces starts with a page from
+ * each store, so with many stores each page is smaller, to keep the total within the last limit.
  */
 const [MOST_OF_ONE, LEAST_OF_ONE, MOST_OF_ALL] = [500, 10, 10_000];
 
-/** Which ended runs are looked at. */
+/** Which ended runs are read. */
 interface PastRunRange {
-  /** Undefined for all. */
+  /** Undefined for all namespaces. */
   readonly namespace: string | undefined;
   /** The run after which to begin. */
   readonly last?: PastRunKey | undefined;
-  /** Only runs of this Workflow are wanted, and others may be left out. */
+  /** Only the runs of this Workflow are needed, and others may be omitted. */
   readonly workflow?: string | undefined;
 }
 
 /**
- * The ended runs of a namespace, or of all, the latest first, each once. Adds to `warnings` which stores cannot be read,
- * and goes on.
+ * Yields the ended runs of a namespace, or of all namespaces. Skips stores that cannot be read, and adds a warning for
+ * each.
  */
 export async function* pastRuns(
   history: HistoryDoor,
@@ -73,7 +75,7 @@ async function* runsOf(
   }
 }
 
-/** The run that a name means: the latest of the Workflow, or the one whose UID begins as the name says. */
+/** Finds the run that a name refers to: the latest run of the Workflow, or the one with the UID prefix in the name. */
 export async function findPastRun(
   history: HistoryDoor,
   { namespace, name }: ObjectRef,

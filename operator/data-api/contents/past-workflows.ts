@@ -1,3 +1,5 @@
+// Serves the PastWorkflow resource of the data API (`kubectl get pastworkflows`): the history of ended runs, latest
+// first, including those whose Workflow has been deleted.
 import { pastSelectionOf } from '#core/queue-contents/select-past-workflows.ts';
 import { pastWorkflowColumns, showPastWorkflow, type PastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
@@ -9,13 +11,13 @@ import type { HistoryDoor } from './history-places.ts';
 import { findPastRun, pastRuns } from './past-runs.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
-/** The largest page, also for whoever asks for everything at once. */
+/** The maximum page size, which also applies to requests without a limit. */
 const MOST = 10_000;
 
-/** A page ends after this time even if it is not full. The API server waits a minute for an answer. */
+/** A page ends after this time even if it is not full, because the API server waits only a minute for a response. */
 const PAGE_MS = 15_000;
 
-/** `kubectl get pastworkflows`: runs that have ended, the latest first, also those whose Workflow is gone. */
+/** Lists and gets past runs. */
 export class PastWorkflows implements ServedResource<PastWorkflow> {
   readonly kind = 'PastWorkflow';
   readonly plural = 'pastworkflows';

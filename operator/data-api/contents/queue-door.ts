@@ -1,3 +1,5 @@
+// The data API's access to queues. It reads TaskQueues from Kubernetes and opens their broker connections, with the
+// same checks as the operator. It hides namespaces that are not served or are being deleted.
 import type { Log } from '#core/base/log.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -17,7 +19,7 @@ export interface OpenQueue {
   readonly namespace: string;
   /** The name of the TaskQueue. */
   readonly name: string;
-  /** The queue's name on the wire. */
+  /** The queue's name in the broker. */
   readonly wireName: string;
   readonly connection: OpenConnection;
   readonly contents: QueueContents;
@@ -28,18 +30,18 @@ export interface QueueDoorOptions {
   readonly connections: ConnectionRegistry;
   /** The namespaces that are served. Empty: all. */
   readonly watchNamespaces: readonly string[];
-  /** The groups of namespaces that may use one database together. */
+  /** The groups of namespaces that may share one database. */
   readonly sharedConnections: readonly (readonly string[])[];
   readonly log: Log;
 }
 
-/** Opening a connection takes as long at most. The API server waits a minute for an answer. */
+/** The timeout for opening a connection. The API server waits only a minute for a response. */
 const OPEN_WITHIN_MS = 15_000;
 
-/** So many queues are opened at the same time: connections that do not answer take long. */
+/** The number of queues that are opened concurrently, because an unresponsive connection takes long to fail. */
 const OPEN_AHEAD = 20;
 
-/** Finds the TaskQueues of a namespace and opens their connections, after the same checks as the operator. */
+/** Finds TaskQueues and opens their connections. */
 export class QueueDoor {
   readonly #options: QueueDoorOptions;
 
@@ -48,8 +50,8 @@ export class QueueDoor {
   }
 
   /**
-   * The TaskQueues of a namespace, or of all, by name. None of a namespace that is being deleted: Kubernetes deletes
-   * whatever an API shows of it, while what lies in Redis belongs to whoever runs the Redis.
+   * Returns the TaskQueues of a namespace, or of all namespaces, sorted by name. Omits namespaces that are being
+   * deleted: Kubernetes deletes whatever an API shows in them, but the data in Redis belongs to whoever runs the Redis.
    */
   async list(namespace: string | undefined): Promise<readonly TaskQueue[]> {
     const { client, watchNamespaces, log } = this.#options;
@@ -66,7 +68,10 @@ export class QueueDoor {
     return kept.sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1));
   }
 
-  /** The TaskQueues of the namespaces that may share a database with this one, served or not. Undefined if they cannot be read. */
+  /**
+   * Returns the TaskQueues of the namespaces that may share a database with this one, whether served or not. Undefined
+   * if they cannot be read.
+   */
   async listOfSharers(namespace: string): Promise<readonly TaskQueue[] | undefined> {
     const { client, sharedConnections } = this.#options;
     const sharers = new Set(sharedConnections.filter((group) => group.includes(namespace)).flat());
@@ -79,7 +84,7 @@ export class QueueDoor {
     }
   }
 
-  /** One TaskQueue. Undefined if there is none, or its namespace is being deleted. */
+  /** Returns one TaskQueue, or undefined if it does not exist or its namespace is being deleted. */
   async find(namespace: string, name: string): Promise<TaskQueue | undefined> {
     if (!(await this.mayShow(namespace))) return undefined;
     return readObject<TaskQueue>(this.#options.client, resources.taskQueues, { namespace, name });
@@ -91,7 +96,7 @@ export class QueueDoor {
     return this.#isServed(namespace) && !(await mayBeGoing(client, namespace, log));
   }
 
-  /** Opens the connection of a TaskQueue. Fails with a sentence that names it. */
+  /** Opens the connection of a TaskQueue. Fails with a message that names the queue. */
   async open({ metadata: { namespace, name }, spec }: TaskQueue): Promise<Result<OpenQueue, string>> {
     const ref = { namespace, name: spec.connection };
     const opened = await this.connect(ref);
@@ -102,8 +107,8 @@ export class QueueDoor {
   }
 
   /**
-   * Opens queues one after the other and does something with each, until that resolves to true. Adds to `warnings` which
-   * connections do not work, and goes on.
+   * Opens the queues and calls `work` for each in order, until that resolves to true. Skips connections that do not
+   * work, and adds a warning for each.
    */
   async visit(
     taskQueues: readonly TaskQueue[],
@@ -130,7 +135,7 @@ export class QueueDoor {
     try {
       return (await listObjects<TaskQueue>(client, scope)).objects;
     } catch (error) {
-      // The operator's CRDs may not be there yet, or not any more. A namespace must not wait for them to be deleted.
+      // The operator's CRDs may not be installed yet, or not any more. That must not block the deletion of a namespace.
       if (isKubeError(error, 'NotFound')) return [];
       throw error;
     }

@@ -1,18 +1,21 @@
+// Remembers which dead letters and waiting tasks were just deleted. After each deletion kubectl requests the object
+// again, and only a scan of the whole list could show that it no longer exists. With thousands of dead letters that
+// would take hours.
 import type { ObjectRef } from './served-resource.ts';
 
-/** kubectl asks only when it has deleted everything, and then five times a second. */
+/**
+ * How long a deletion is remembered. kubectl checks only after it has deleted everything, and then five objects a
+ * second.
+ */
 const REMEMBERED_MS = 600_000;
 
-/**
- * Remembers which objects are gone. After each deletion kubectl asks for the object again, and only a search through the
- * whole list could tell that it is not there: with thousands of dead letters that would take hours.
- */
+/** A set of object names whose entries expire. */
 export class RecentlyGone {
   readonly #goneAtMs = new Map<string, number>();
 
   add({ namespace, name }: ObjectRef): void {
     const nowMs = performance.now();
-    // A Map keeps the order in which its entries came, so the oldest are first.
+    // A Map iterates in insertion order, so the oldest entries come first.
     for (const [key, atMs] of this.#goneAtMs) {
       if (nowMs - atMs < REMEMBERED_MS) break;
       this.#goneAtMs.delete(key);

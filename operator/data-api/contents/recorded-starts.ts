@@ -1,3 +1,5 @@
+// Adds to the ended tasks of a run when and in which pod they started, and how long they ran. A run's state stores only
+// one time per task, so these come from the recorded attempts, as far back as those are retained.
 import { defined } from '#core/base/defined.ts';
 import type { WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
 import { latestAttempts } from '#io/attempts/find-attempts.ts';
@@ -6,13 +8,10 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import type { OpenRun } from './run-door.ts';
 
-/** The record has the times of the workers' clocks, and a run has those of the operator's. */
+/** The allowed clock skew. Attempts have the times of the workers' clocks, and a run has those of the operator's. */
 const CLOCKS_APART_MS = 60_000;
 
-/**
- * Adds to ended tasks when and where they began, and how long they ran. A slot has room for one time only, so this comes
- * from the record of attempts, as far as that reaches back.
- */
+/** A task without a recorded attempt is returned unchanged. */
 export async function withRecordedStarts(
   client: KubeClient,
   { run, place }: OpenRun,
@@ -29,7 +28,7 @@ export async function withRecordedStarts(
   );
   return tasks.map((task) => {
     const attempt = attempts.get(task.taskId ?? '');
-    // After an attempt that was sent again comes another, which the record does not have yet.
+    // A retried or requeued attempt was followed by another one, which is not recorded yet.
     if (attempt === undefined || attempt.state === 'Retried' || attempt.state === 'Requeued') return task;
     const { beganAtMs, endedAtMs, at, state } = attempt;
     const runSeconds = state === 'Lost' || state === 'Unknown' ? undefined : (endedAtMs - beganAtMs) / 1_000;

@@ -1,3 +1,5 @@
+// The data API's read-only access to the state of a run. It finds the Workflow, CanvasRun or past run with a given
+// name, compiles its plan, and reads the state of its tasks from its Redis. Snapshots are cached for paging.
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { run48Of } from '#core/base/task-id.ts';
@@ -23,26 +25,26 @@ import type { QueueDoor } from './queue-door.ts';
 import { RunSnapshots, type RunSnapshot } from './run-snapshots.ts';
 import type { ObjectRef } from './served-resource.ts';
 
-/** A run that can be looked into. */
+/** A run whose tasks can be read. */
 export interface OpenRun {
   readonly run: RunSnapshot;
-  /** Where its texts are. Undefined for a run that has not begun. */
+  /** Where its results and failures are stored. Undefined for a run that has not begun. */
   readonly place: RunPlace | undefined;
 }
 
-/** How old a run may be that is shown. */
+/** How stale a returned run may be. */
 export type Freshness =
-  /** As it is now. */
+  /** The current state. */
   | 'Now'
-  /** A change of the run is seen. A new Workflow of the same name may be seen late. */
+  /** A change of the run is visible. A new Workflow with the same name may become visible late. */
   | 'Soon'
-  /** As it was when the caller saw the first part of it. */
+  /** The state in which the caller saw the first page. */
   | 'Same';
 
-/** How long a run that was read before serves for `Soon` and `Same`. */
+/** How long a cached snapshot may be used for `Soon` and `Same`. */
 const KNOWN_MS = 20_000;
 
-/** Finds runs, with or without a Workflow, each in its Redis. */
+/** Opens runs, with or without a Workflow, each in its own Redis. */
 export class RunDoor {
   readonly #client: KubeClient;
   readonly #door: Pick<QueueDoor, 'connect'>;
@@ -62,8 +64,8 @@ export class RunDoor {
   }
 
   /**
-   * The run of a Workflow, or of the last one that had the name. Fails with a sentence if nothing can be shown of it.
-   * Undefined if there was no such Workflow.
+   * Opens the run of a Workflow, or of the last one that had this name. Fails with a message if nothing of it can be
+   * shown. Returns undefined if there was no such Workflow.
    */
   async open(
     { namespace, name }: ObjectRef,
@@ -77,16 +79,16 @@ export class RunDoor {
     return this.#look(outlined(workflow), known?.identity.uid === runUidOf(workflow) ? known : undefined);
   }
 
-  /** A run leaves its store only after its Workflow exists, so the store is asked first. */
+  /** A promoted run leaves the CanvasRun store only after its Workflow exists, so the store is read first. */
   async #present(ref: ObjectRef): Promise<Workflow | undefined> {
-    // A Redis that is away must not hide the Workflows of other connections.
+    // An unavailable Redis must not hide the Workflows of other connections.
     const inRedis = ref.name.startsWith('canvas-')
       ? await this.#objectless.find(ref).catch(() => undefined)
       : undefined;
     return inRedis?.run ?? readObject<Workflow>(this.#client, resources.workflows, ref);
   }
 
-  /** A run as it was read before. Undefined if it has to be read again. */
+  /** Serves a run from its cached snapshot. Returns undefined if it has to be read again. */
   async #serve(known: RunSnapshot, freshness: Freshness): Promise<Result<OpenRun, string> | undefined> {
     if (Date.now() - known.readAtMs > KNOWN_MS) return undefined;
     const opened = await this.#at(known);
@@ -94,10 +96,10 @@ export class RunDoor {
     return known.rev === (await readRevision(opened.value.place)) ? opened : undefined;
   }
 
-  /** What the history has of a Workflow that is gone, as a Workflow. */
+  /** Rebuilds a deleted Workflow from its history record. */
   async #past(ref: ObjectRef): Promise<Workflow | undefined> {
     const found = await findPastRun(this.#history, ref);
-    // Redis has no tasks of a run that only PostgreSQL remembers.
+    // Redis no longer has the tasks of a run that only PostgreSQL remembers.
     const connection = found?.place.connection;
     if (found?.details.spec === undefined || connection === undefined) return undefined;
     const { summary, details } = found;
@@ -131,8 +133,8 @@ export class RunDoor {
   }
 
   /**
-   * The slots of a worker-driven run follow from its record. Undefined if it has none any more: a run that goes to the engine
-   * has its keys in the run store by then.
+   * Derives the state slots of a worker-driven run from its record. Returns undefined if the record no longer exists: a
+   * run that the engine has taken over is in the run store by then.
    */
   async #small(workflow: Workflow): Promise<ReadSlots | undefined> {
     if (!isObjectless(workflow) || workflow.objectless.isSmall !== true) return undefined;
@@ -143,7 +145,7 @@ export class RunDoor {
     return stored && { ...stored, run48: run48Of(uid) };
   }
 
-  /** The canvas of a run, if it is too large for a Workflow. */
+  /** Reads the offloaded canvas of a run, if it is too large for a Workflow. */
   async #apart(workflow: Workflow): Promise<string | undefined> {
     if (!isKeptApart(workflow)) return undefined;
     const places = await this.#objectless.places(workflow.metadata.namespace, []);
@@ -166,14 +168,15 @@ function planIn(workflow: Workflow, apart: string | undefined): Result<Plan, str
   return planned.ok ? ok(planned.value.plan) : fail(`Workflow ${workflow.metadata.name} cannot run: ${planned.error}`);
 }
 
-/** A run that has not begun is shown as if nothing of it had happened. */
+/** A run that has not begun is shown in its initial state. */
 function snapshotOf(workflow: Workflow, plan: Plan, read: ReadSlots | undefined): RunSnapshot {
   const { name, namespace } = workflow.metadata;
   const uid = runUidOf(workflow);
   const nowMs = Date.now();
   const { rev, round, roundsAt, begunAtMs } = read?.head ?? { rev: 0, round: 0, roundsAt: [], begunAtMs: nowMs };
   const state = read === undefined ? notBegun(workflow, nowMs) : stateOf(read);
-  // Whether a condition holds is not known here. If it does not, the element's slot says so a moment later.
+  // Conditions cannot be evaluated here, so they are assumed to hold. If one does not, the element's slot says so a
+  // moment later.
   const evaluation = evaluate(plan, state, { nowTicks: ticksSince(begunAtMs, nowMs), judge: () => 'Holds' });
   return {
     ...{ workflow: name, namespace, rev, readAtMs: nowMs, home: workflow.status?.home?.connection },

@@ -1,3 +1,5 @@
+// A size-limited cache of the runs that the data API has read last, because users page through the tasks of a run and
+// each page needs its plan and state.
 import type { ShownRun } from '#core/queue-contents/find-tasks.ts';
 import { slotBytes } from '#core/workflow/state/slots.ts';
 import type { TaskTimes } from '#core/workflow/status/task-times.ts';
@@ -7,26 +9,26 @@ export interface RunSnapshot extends ShownRun {
   readonly rev: number;
   readonly times: TaskTimes;
   readonly readAtMs: number;
-  /** The connection that has the run. Undefined for a run that has not begun. */
+  /** The connection whose Redis has the run. Undefined for a run that has not begun. */
   readonly home: string | undefined;
   /** The TaskQueue that the spec names for tasks without a route. */
   readonly defaultQueue: string | undefined;
 }
 
 /**
- * The memory for all runs that are remembered, a fifth of what the data API may use. A step takes some 600 bytes, and more
- * with long arguments. The last run is remembered whatever its size.
+ * The memory budget of the cache, which is a fifth of what the data API may use. A step takes about 600 bytes, and more
+ * with long arguments. The newest run is cached whatever its size.
  */
 const [MOST_BYTES, STEP_BYTES, SLOT_BYTES] = [100_000_000, 1_000, 16];
 
-/** How long a run that nobody asks for is remembered. */
+/** How long a snapshot stays in the cache. */
 const IDLE_MS = 60_000;
 
-/** The runs that were looked at last, because people go through the tasks of a run page by page. */
+/** Evicts the oldest snapshots first. */
 export class RunSnapshots {
   readonly #runs = new Map<string, RunSnapshot>();
 
-  /** The run of the Workflow that has, or had, this name. */
+  /** Returns the run of the Workflow that has, or had, this name. */
   get(namespace: string, workflow: string): RunSnapshot | undefined {
     for (const [key, { readAtMs }] of this.#runs) if (Date.now() - readAtMs > IDLE_MS) this.#runs.delete(key);
     return this.#runs.get(`${namespace}/${workflow}`);

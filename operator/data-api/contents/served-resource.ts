@@ -1,26 +1,28 @@
+// The interface that each resource of the data API implements, such as DeadLetters or WorkflowTasks: its names, verbs,
+// schema and columns, and its list, get, delete and patch operations.
 import type { ApiObject } from '#core/queue-contents/api-object.ts';
 import type { Requirement } from '#core/queue-contents/selector.ts';
 import type { Column } from '#core/queue-contents/table.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import type { Verb } from '../serving/api-path.ts';
 
-/** What a request for several objects asks for. */
+/** The parameters of a request for a collection. */
 export interface Selection {
   /** Undefined for all namespaces. */
   readonly namespace: string | undefined;
   readonly labels: readonly Requirement[];
   readonly fields: readonly Requirement[];
-  /** Undefined for all objects. */
+  /** Undefined for no limit. */
   readonly limit: number | undefined;
-  /** What the page before returned as `next`. */
+  /** The continue token: what the previous page returned as `next`. */
   readonly after: string | undefined;
 }
 
 export interface Page<Item> {
   readonly items: readonly Item[];
-  /** Where the next page begins. Undefined if there is none. */
+  /** The continue token for the next page. Undefined if there is none. */
   readonly next?: string | undefined;
-  /** What could not be looked at, in sentences. kubectl shows them. */
+  /** A sentence for each thing that could not be read. kubectl prints them. */
   readonly warnings: readonly string[];
 }
 
@@ -38,19 +40,19 @@ export interface ServedResource<Item extends ApiObject = ApiObject> {
   readonly verbs: readonly Verb[];
   /** If true, callers also need the right to read the logs of pods. */
   readonly showsPodLogs?: boolean;
-  /** If true, all texts keep their control characters. */
+  /** If true, control characters are not removed from its strings. */
   readonly isForPrograms?: boolean;
   readonly schema: OpenApiSchema;
   readonly columns: readonly Column<Item>[];
   list(selection: Selection): Promise<Page<Item>>;
   /** Undefined if there is no such object. */
   get(ref: ObjectRef): Promise<Item | undefined>;
-  /** Resolves to whether it was there. */
+  /** Resolves to whether the object existed. */
   remove?(ref: ObjectRef): Promise<boolean>;
   /** Removes many objects at once. Default: `remove` for each. */
   removeAll?(namespace: string, names: readonly string[]): Promise<unknown>;
-  /** Removes what a selection chooses, and returns that. Default: `list`, then `removeAll`. */
+  /** Removes the objects that match a selection, and returns them. Default: `list`, then `removeAll`. */
   removeSelected?(selection: Selection): Promise<Page<Item>>;
-  /** Does what the change asks for. Returns the object as it then is. With `isDryRun` it only says whether it would. */
+  /** Applies a merge patch, and returns the resulting object. With `isDryRun` it only validates the patch. */
   change?(ref: ObjectRef, change: unknown, isDryRun: boolean): Promise<Item | undefined>;
 }

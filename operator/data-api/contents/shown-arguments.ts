@@ -1,10 +1,12 @@
+// How much of a task's arguments the data API shows: a short prefix in lists, and more, decompressed if necessary, for
+// a single object.
 import type { Shown } from '#core/queue-contents/message-facts.ts';
 import { decompressedText } from '#io/compression/decompress.ts';
 
-/** How much a list shows of each task's arguments. Compressed ones would cost too much there. */
+/** For lists. Compressed arguments are not shown, because decompressing them would cost too much. */
 export const inList: Shown = { mostCharacters: 256 };
 
-/** How much a single object shows of its arguments. */
+/** For a single object. */
 export const alone: Shown = {
   mostCharacters: 16 * 1024,
   inflate: (type, body) => decompressedText(type, Buffer.from(body, 'base64')),

@@ -1,3 +1,5 @@
+// Completes the WorkflowTasks of the data API with what a run's state slots do not contain: each task's queue, worker,
+// error, failed items and result. It reads more for a single task than for a page.
 import { decodeResultMeta, type StoredResult } from '#core/celery/result-meta.ts';
 import { showWorkflowTask, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
 import type { ShownItem } from '#core/resources/queue-contents/workflow-task.ts';
@@ -15,7 +17,7 @@ import type { OpenRun } from './run-door.ts';
 /** How much of a task is shown. */
 interface Extent {
   readonly mostCharacters: number;
-  /** How much is read of what the result store has of it. */
+  /** Maximum number of bytes that are read of its stored result. */
   readonly mostBytes: number;
   /** Whether result and traceback are shown. */
   readonly isAlone: boolean;
@@ -26,19 +28,19 @@ const alone: Extent = { mostCharacters: 64 * 1024, mostBytes: 1024 * 1024, isAlo
 
 export type WithStarts = (open: OpenRun, tasks: readonly WorkflowTask[]) => Promise<readonly WorkflowTask[]>;
 
-/** Adds to tasks what is not in their slots: queue, worker, error and result. */
+/** Loads the details of tasks, and builds their objects. */
 export class TaskDetails {
   readonly #door: Pick<QueueDoor, 'list'>;
   readonly #withStarts: WithStarts | undefined;
   readonly #routes = new Map<string, Promise<RouteTable>>();
 
-  /** For one request: queues may have other routes in the next. */
+  /** One instance serves one request, because the routes of queues may have changed by the next. */
   constructor({ door, withStarts }: { readonly door: Pick<QueueDoor, 'list'>; readonly withStarts?: WithStarts }) {
     this.#withStarts = withStarts;
     this.#door = door;
   }
 
-  /** Shows a page of tasks. Only the worker of running tasks is looked up in the result store. */
+  /** Shows a page of tasks. The result store is read only for running tasks, to find their worker. */
   showAll(open: OpenRun, tasks: readonly TaskSlot[]): Promise<readonly WorkflowTask[]> {
     return this.#show(open, tasks, inList);
   }
@@ -89,7 +91,7 @@ function mayHaveFailed(slots: Uint8Array, at: number): boolean {
   return hasEnded(state) && state !== 'Succeeded' && state !== 'PassedOver';
 }
 
-/** The items of the tasks that failed within maps, by slot. */
+/** Returns the items of the tasks that failed within maps, by state slot. */
 async function itemsOfFailed(
   { run: { view }, place }: OpenRun,
   tasks: readonly TaskSlot[],
@@ -106,7 +108,7 @@ async function itemsOfFailed(
   return found;
 }
 
-/** What the result store has of tasks, by slot. */
+/** Returns the stored results of tasks, by state slot. */
 async function readStored(
   { run, place }: OpenRun,
   tasks: readonly TaskSlot[],

@@ -1,3 +1,5 @@
+// Serves the TaskResult resource of the data API (`kubectl get taskresults`): the entries of Celery's result backend in
+// the Redis servers of a namespace, by task id.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { isSelected } from '#core/queue-contents/selector.ts';
 import {
@@ -15,7 +17,10 @@ import type { ContentsOptions } from './dead-letters.ts';
 import type { OpenQueue } from './queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
-/** How many results a list shows, how much of each is read for it, and how much for a single one. */
+/**
+ * The maximum number of results in a list, the bytes that are read of each, and the bytes that are read of a single
+ * result.
+ */
 const [MOST, LIST_BYTES, BYTES] = [500, 8 * 1024, 1024 * 1024];
 const [LIST_CHARACTERS, CHARACTERS] = [256, 64 * 1024];
 
@@ -25,14 +30,14 @@ interface NamespacePlace extends ResultPlace {
   readonly connection: string;
 }
 
-/** `kubectl get taskresults`: what Celery's result backend keeps of the tasks of a namespace. */
+/** Lists and gets stored results. */
 export class TaskResults implements ServedResource<TaskResult> {
   readonly kind = 'TaskResult';
   readonly plural = 'taskresults';
   readonly singular = 'taskresult';
   readonly shortNames = ['tr'];
   readonly verbs = ['get', 'list'] as const;
-  /** Clients raise the error again. */
+  /** Control characters are preserved, because clients raise the stored error again. */
   readonly isForPrograms = true;
   readonly schema = toOpenApiSchema(taskResultSchema);
   readonly columns = taskResultColumns;
@@ -69,7 +74,7 @@ export class TaskResults implements ServedResource<TaskResult> {
     return undefined;
   }
 
-  /** Where the results of the TaskQueues of a namespace are, each place once. */
+  /** Returns the result stores of a namespace's TaskQueues, each once. */
   async #places(namespace: string | undefined, warnings: string[]): Promise<readonly NamespacePlace[]> {
     const places = new Map<string, NamespacePlace>();
     const { door } = this.#options;

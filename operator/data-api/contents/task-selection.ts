@@ -1,16 +1,18 @@
+// Parses a list request for WorkflowTasks: validates its selectors, extracts the requested order and Workflows, and
+// encodes and decodes its continue token.
 import type { TaskPlace } from '#core/queue-contents/find-tasks.ts';
 import type { Requirement } from '#core/queue-contents/selector.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { decodeToken, encodeToken, invalidToken } from '../serving/continue-token.ts';
 import type { ObjectRef, Selection } from './served-resource.ts';
 
-/** What a list of tasks asks for. */
+/** The parsed parameters of a list request. */
 export interface TaskSelection {
   readonly wanted: readonly Requirement[];
   readonly failedFirst: boolean;
-  /** The Workflows that are named. Undefined if none is. */
+  /** The Workflows that the selectors name. Undefined if they name none. */
   readonly workflows: readonly string[] | undefined;
-  /** Only tasks that are still to end are wanted, so that ended Workflows have none. */
+  /** Whether only unfinished tasks can match, so that ended Workflows can be skipped. */
   readonly isLive: boolean;
   readonly after: AfterTask | undefined;
 }
@@ -22,7 +24,7 @@ export interface AfterTask extends TaskPlace, ObjectRef {}
 
 const fields = ['workflow', 'state', 'task', 'member', 'path', 'name', 'metadata.name', 'metadata.namespace'];
 
-/** Reads the selectors of a list. `order` is no field of a task: it asks for another order. Throws `BadRequest`. */
+/** `order` is not a field of a task, but selects another sort order. Throws `BadRequest`. */
 export function taskSelectionOf({ labels, fields: asked, after }: Selection): TaskSelection {
   const orders = asked.filter(({ key }) => key === 'order');
   const others = asked.filter(({ key }) => key !== 'order');

@@ -1,3 +1,5 @@
+// Serves the QueueTrend and PoolTrend resources of the data API (`kubectl get queuetrend NAME`): the per-minute metrics
+// of a TaskQueue or a WorkerPool for the last day, read from Redis.
 import { showTrend, trendColumns, type Trend } from '#core/queue-contents/show-trend.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import type { ObjectMetadata } from '#core/resources/object-metadata.ts';
@@ -14,7 +16,7 @@ import { ApiFailure } from '../serving/api-failure.ts';
 import type { QueueDoor } from './queue-door.ts';
 import type { ObjectRef, ServedResource } from './served-resource.ts';
 
-/** An object that has a trend, and the TaskQueue whose connection keeps it. */
+/** An object that has a trend, and the TaskQueue whose connection stores it. */
 interface Subject {
   readonly metadata: ObjectMetadata;
   readonly taskQueue: TaskQueue | undefined;
@@ -25,7 +27,7 @@ interface TrendKind extends Pick<ServedResource<Trend>, 'kind' | 'schema' | 'col
   readonly find: (ref: ObjectRef) => Promise<Subject | undefined>;
 }
 
-/** `kubectl get queuetrend NAME` and `kubectl get pooltrend NAME`: the last day of a TaskQueue or a WorkerPool. */
+/** Returns both resources. */
 export function trendResources(client: KubeClient, door: QueueDoor): readonly ServedResource<Trend>[] {
   return [
     trendResource(door, {
@@ -60,7 +62,7 @@ function trendResource(door: QueueDoor, { measures, find, ...described }: TrendK
   return {
     ...described,
     ...{ singular, plural: `${singular}s`, shortNames: [] },
-    // A list would have 1,440 points for each of perhaps a thousand queues.
+    // There is no list, because it would have 1,440 points for each of perhaps a thousand queues.
     verbs: ['get'],
     list: () => Promise.resolve({ items: [], warnings: [] }),
     get: async (ref) => {

@@ -1,3 +1,5 @@
+// Resolves the UIDs and run ids in task messages to the names of their Workflows or CanvasRuns, so that the data API
+// can show to which run a task belongs. Names are cached for a few seconds per namespace.
 import { run48Of } from '#core/base/task-id.ts';
 import { objectlessOriginOf } from '#core/resources/objectless-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -5,14 +7,14 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import type { ObjectlessDoor } from './objectless-door.ts';
 
-/** How long the names of a namespace's Workflows are used. */
+/** How long the names of a namespace's Workflows are cached. */
 const FRESH_MS = 5_000;
 
 interface Known {
   readonly atMs: number;
-  /** By the beginning of the UID that ids of tasks have. */
+  /** Keyed by run id: the start of the UID, which task ids contain. */
   readonly ofObjects: Promise<ReadonlyMap<string, string>>;
-  /** The runs that were looked for in Redis. Undefined for one that is not there. */
+  /** The CanvasRuns that were looked up in Redis. Undefined for one that was not found. */
   readonly inRedis: Map<string, string | undefined>;
 }
 
@@ -21,7 +23,7 @@ interface OfWorkflow {
   readonly workflow?: string;
 }
 
-/** Finds the names of Workflows by their UIDs, which are all that a message says. */
+/** Finds the names of Workflows by their UIDs, because a message contains only the UID. */
 export class WorkflowNames {
   readonly #client: KubeClient;
   readonly #known = new Map<string, Known>();
@@ -33,7 +35,7 @@ export class WorkflowNames {
     this.#client = client;
   }
 
-  /** Replaces UIDs by names. The UID of a Workflow that is gone stays. */
+  /** Replaces UIDs by names. The UID of a deleted Workflow stays. */
   async nameIn<Item extends OfWorkflow>(items: readonly Item[]): Promise<readonly Item[]> {
     const names = new Map<string, ReadonlyMap<string, string>>();
     for (const [namespace, own] of Map.groupBy(items, ({ metadata }) => metadata.namespace)) {
@@ -46,7 +48,7 @@ export class WorkflowNames {
     });
   }
 
-  /** The name of the Workflow whose run has these 48 bits, as ids of tasks say them. */
+  /** Returns the name of the Workflow with this 48-bit run id. */
   async nameOfRun(namespace: string, run48: string): Promise<string | undefined> {
     return (await this.namesOfRuns(namespace, [run48])).get(run48);
   }
@@ -79,7 +81,7 @@ export class WorkflowNames {
     const names = new Map<string, string>();
     for await (const workflow of workflowsIn(this.#client, namespace)) {
       const { name, uid } = workflow.metadata;
-      // A Workflow that took over a run has another UID than its messages.
+      // The Workflow of a promoted run has another UID than the run's messages.
       for (const each of [objectlessOriginOf(workflow)?.uid ?? uid, uid]) names.set(run48Of(each), name);
     }
     return names;

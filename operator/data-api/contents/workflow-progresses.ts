@@ -1,3 +1,5 @@
+// Serves the WorkflowProgress resource of the data API (`kubectl get workflowprogress NAME`): the current task counts
+// of one run, read directly from Redis and therefore fresher than the Workflow's status.
 import type { ApiObject } from '#core/queue-contents/api-object.ts';
 import type { Column } from '#core/queue-contents/table.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
@@ -21,7 +23,7 @@ const columns: readonly Column<WorkflowProgress>[] = [
   { name: 'Failed', type: 'integer', description: 'Failed tasks.', cell: ({ failed }) => failed },
 ];
 
-/** `kubectl get workflowprogress NAME`: the counts of one run, read from Redis. It shows nothing that status would not. */
+/** Reveals nothing that the Workflow's status would not. */
 export class WorkflowProgresses implements ServedResource<WorkflowProgress> {
   readonly kind = 'WorkflowProgress';
   readonly plural = 'workflowprogresses';
@@ -38,7 +40,7 @@ export class WorkflowProgresses implements ServedResource<WorkflowProgress> {
     this.#runs = runs;
   }
 
-  /** A list would read every slot of every run. */
+  /** Not supported, because a list would read every state slot of every run. */
   list(): Promise<never> {
     return Promise.reject(new ApiFailure('MethodNotAllowed', 'give the name of a run'));
   }

@@ -1,3 +1,5 @@
+// Serves the WorkflowTask resource of the data API (`kubectl get workflowtasks`): one object for each task of a run,
+// built on request from the run's state in Redis, and paginated across runs.
 import { chunksOf } from '#core/base/chunks.ts';
 import { findTasks, type TaskPlace } from '#core/queue-contents/find-tasks.ts';
 import { workflowTaskColumns, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
@@ -15,27 +17,27 @@ import type { ObjectRef, Page, Selection, ServedResource } from './served-resour
 import { TaskDetails, type WithStarts } from './task-details.ts';
 import { taskSelectionOf, textOfPlace, type AfterTask, type TaskSelection } from './task-selection.ts';
 
-/** The largest page, also for whoever asks for everything at once. */
+/** The maximum page size, which also applies to requests without a limit. */
 const MOST = 10_000;
 
-/** A page ends after this time even if it is not full. The API server waits a minute for an answer. */
+/** A page ends after this time even if it is not full, because the API server waits only a minute for a response. */
 const PAGE_MS = 15_000;
 
-/** How many runs are opened at the same time. */
+/** The number of runs that are opened concurrently. */
 const AT_ONCE = 16;
 
-/** The place after all tasks of a Workflow. */
+/** The cursor after the last task of a Workflow. */
 const behindAll: TaskPlace = { pass: 2, step: 0, member: 0 };
 
 export interface WorkflowTasksOptions {
   readonly door: Pick<QueueDoor, 'list' | 'mayShow'>;
   readonly runs: Pick<RunDoor, 'open'>;
   readonly workflows: Pick<ListedWorkflows, 'in'>;
-  /** Adds what the record of attempts knows. Default: nothing. */
+  /** Adds start times from the recorded attempts. Default: adds nothing. */
   readonly withStarts?: WithStarts;
 }
 
-/** `kubectl get workflowtasks`: each task of a Workflow. */
+/** Lists and gets the tasks of runs. */
 export class WorkflowTasks implements ServedResource<WorkflowTask> {
   readonly kind = 'WorkflowTask';
   readonly plural = 'workflowtasks';
@@ -81,7 +83,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
     return task && new TaskDetails(this.#options).showOne(opened.value, task);
   }
 
-  /** Opens runs, some at the same time. Adds to `warnings` what cannot be shown. */
+  /** Opens runs in concurrent batches. Adds a warning for each run that cannot be shown. */
   async *#openAll(
     refs: readonly ObjectRef[],
     { workflows, after }: TaskSelection,
@@ -89,7 +91,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
   ): AsyncGenerator<{ readonly ref: ObjectRef; readonly run: OpenRun }> {
     const usual = workflows === undefined ? 'Soon' : 'Now';
     const leaveOut = (ref: ObjectRef, reason: FailureReason, why: string): void => {
-      // The caller has a part of this run's tasks, and would take it for the whole.
+      // Fails, because the caller has only some of this run's tasks and would take them for all.
       if (isSame(ref, after) && after?.pass !== behindAll.pass)
         throw new ApiFailure(reason, `the list cannot be continued: ${why}`);
       warnings.push(why);
@@ -101,13 +103,13 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
       for (const { ref, opened } of await Promise.all(opening)) {
         if (opened?.ok === true) yield { ref, run: opened.value };
         else if (opened !== undefined) leaveOut(ref, 'ServiceUnavailable', opened.error);
-        // A Workflow that was deleted while its namespace was gone through is nothing to tell.
+        // A Workflow that was deleted while its namespace was being listed needs no warning.
         else if (workflows !== undefined) leaveOut(ref, 'NotFound', `there is no Workflow ${ref.name}`);
       }
     }
   }
 
-  /** The Workflows to go through, from the one in which the last page ended. */
+  /** Returns the Workflows to list, starting with the one in which the last page ended. */
   async #workflowsOf(
     { namespace }: Selection,
     asked: TaskSelection,
@@ -146,13 +148,13 @@ function isSame({ namespace, name }: ObjectRef, after: AfterTask | undefined): b
   return after?.namespace === namespace && after.name === name;
 }
 
-/** A namespace may have thousands of Workflows whose tasks Redis no longer has. */
+/** Truncates the warnings, because a namespace may have thousands of Workflows whose tasks Redis no longer has. */
 function fewOf(warnings: readonly string[]): readonly string[] {
   const more = warnings.length - 3;
   return more <= 0 ? warnings : [...warnings.slice(0, 3), `the tasks of ${more} more Workflows cannot be shown`];
 }
 
-/** The task that stands at a place. Undefined if there is none. */
+/** Finds a task by the path in its name. Returns undefined if there is none. */
 function taskAt({ run: { view } }: OpenRun, place: string): TaskSlot | undefined {
   const { plan, state } = view;
   const positions = place.split('.').flatMap((word) => (/^\d+$/.test(word) ? [Number(word)] : []));

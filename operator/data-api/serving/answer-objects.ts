@@ -1,3 +1,5 @@
+// The data API's generic handler for get, list, delete and patch requests. It calls the matching `ServedResource`, and
+// formats the response by Kubernetes conventions: as an object, a list, a `Table` or a `Status`.
 import { plainObject } from '#core/queue-contents/plain-object.ts';
 import { parseSelector, type Requirement } from '#core/queue-contents/selector.ts';
 import { tableOf } from '#core/queue-contents/table.ts';
@@ -9,7 +11,7 @@ import type { ApiAnswer, ApiRequest } from './respond.ts';
 
 type Item = Awaited<ReturnType<ServedResource['list']>>['items'][number];
 
-/** Answers a request for objects of a kind. The caller's rights were checked before. */
+/** Handles a request for the objects of one kind. The caller must already be authorized. */
 export async function answerObjects(request: ApiRequest, target: Target, served: ServedResource): Promise<ApiAnswer> {
   const { verb, namespace, name, subresource } = target;
   if (subresource !== undefined || !served.verbs.includes(verb)) throw notAllowed(target, served);
@@ -39,7 +41,7 @@ async function answerCollection(request: ApiRequest, target: Target, served: Ser
   return answerList(request, served, page);
 }
 
-/** The page of a selection that asks for nothing but a name, as kubectl does after each deletion. */
+/** Serves a selection that has nothing but a name with `get`. kubectl sends such a request after each deletion. */
 async function pageOfNamed(served: ServedResource, selection: Selection): Promise<Page<Item> | undefined> {
   const { namespace, labels, fields } = selection;
   const [only, ...others] = [...fields, ...labels];
@@ -75,7 +77,7 @@ function answerList(request: ApiRequest, served: ServedResource, { items, next, 
 }
 
 function wantsTable({ accept }: ApiRequest): boolean {
-  // kubectl names the table first, and plain JSON for servers that know no tables.
+  // kubectl lists the table format first, and plain JSON as a fallback for servers without tables.
   return (accept.split(',')[0] ?? '').includes('as=Table');
 }
 
@@ -100,7 +102,7 @@ async function deleteOne(request: ApiRequest, served: ServedResource, ref: Objec
   return { body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details } };
 }
 
-/** Deletes what can be deleted, and says what cannot. */
+/** Deletes what can be deleted, and returns a warning for each object that cannot. */
 async function deleteAll(request: ApiRequest, served: ServedResource, page: Page<Item>): Promise<ApiAnswer> {
   const warnings = [...page.warnings];
   for (const { metadata } of isDryRun(request) ? [] : page.items) {
@@ -114,7 +116,7 @@ async function deleteAll(request: ApiRequest, served: ServedResource, page: Page
   return answerList(request, served, { ...page, warnings });
 }
 
-/** What kubectl writes for `label`. Other forms of a change say more than can be changed. */
+/** The patch types that `kubectl label` sends. Other types can express more than may be changed. */
 const mergePatches = new Set(['application/merge-patch+json', 'application/strategic-merge-patch+json']);
 
 async function change(request: ApiRequest, served: ServedResource, ref: ObjectRef): Promise<Item | undefined> {

@@ -1,9 +1,11 @@
+// Parses the method and URL of a request to the data API into the verb, resource, namespace and name that Kubernetes
+// RBAC uses, for authorization and routing.
 import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 
 /** The verbs of Kubernetes' RBAC. */
 export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection';
 
-/** What a request asks for, in the words of RBAC. */
+/** The attributes of a request, in the terms of RBAC. */
 export interface Target {
   readonly verb: Verb;
   readonly resource: string;
@@ -24,7 +26,7 @@ const verbs: Readonly<Record<string, readonly [ofAll: Verb, ofOne: Verb]>> = {
 
 const root = `/apis/${dataApiGroupVersion}/`;
 
-/** Reads method and path of a request for objects. Undefined if it is none. */
+/** Returns undefined if the request is not one for objects. */
 export function targetOf(method: string, { pathname, searchParams }: URL): Target | undefined {
   const ways = verbs[method];
   const words = pathname.startsWith(root) ? wordsIn(pathname.slice(root.length)) : undefined;

@@ -1,7 +1,9 @@
+// The Kubernetes discovery documents of the data API, from which kubectl and controllers learn its group, resources,
+// short names and verbs.
 import { dataApiGroup, dataApiGroupVersion, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { ServedResource } from '../contents/served-resource.ts';
 
-/** Tells kubectl and controllers which resources there are. */
+/** Builds the `APIResourceList`. */
 export function resourceList(served: readonly ServedResource[]): object {
   return {
     kind: 'APIResourceList',

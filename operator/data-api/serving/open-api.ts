@@ -1,19 +1,21 @@
+// The OpenAPI documents of the data API, built from the schemas of its resources. The Kubernetes API server merges them
+// with its own, and `kubectl explain` reads them.
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { dataApiGroup, dataApiGroupVersion, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { ServedResource } from '../contents/served-resource.ts';
 import type { Verb } from './api-path.ts';
 
-/** Where the description of our group is. The API server joins it with its own. */
+/** The path of the document for our API group. */
 export const openApiPath = `/openapi/v3/apis/${dataApiGroupVersion}`;
 
 export function openApiIndex(): object {
   return { paths: { [`apis/${dataApiGroupVersion}`]: { serverRelativeURL: openApiPath } } };
 }
 
-/** An empty description in OpenAPI v2. Without any, the API server writes an error into its log again and again. */
+/** An empty OpenAPI v2 document. Without one, the API server logs an error again and again. */
 export const openApiV2 = { swagger: '2.0', info: { title: 'Arpeggio', version: dataApiVersion }, paths: {} };
 
-/** The description of our group in OpenAPI v3, from which `kubectl explain` reads. */
+/** Builds the OpenAPI v3 document of our API group. */
 export function openApiDocument(served: readonly ServedResource[]): object {
   return {
     openapi: '3.0.0',

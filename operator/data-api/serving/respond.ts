@@ -1,3 +1,5 @@
+// The HTTP layer of the data API: authenticates a request, reads its body, calls the router, and writes the JSON
+// response with its `Warning` headers. Errors become Kubernetes `Status` responses.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Log } from '#core/base/log.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
@@ -21,12 +23,12 @@ export interface ApiAnswer {
   readonly body: object;
   /** Default: 200. */
   readonly code?: number;
-  /** Sentences that kubectl shows. */
+  /** Sentences that kubectl prints as warnings. */
   readonly warnings?: readonly string[];
 }
 
 export interface Responding {
-  /** Undefined if the cluster has none: then nobody is let in. */
+  /** Undefined if the cluster has none, in which case all requests are rejected. */
   readonly frontProxy: FrontProxy | undefined;
   readonly answer: (request: ApiRequest) => Promise<ApiAnswer>;
   readonly log: Log;
@@ -34,7 +36,7 @@ export interface Responding {
 
 const MOST_BODY_BYTES = 64 * 1024;
 
-/** Answers one request, whatever happens. */
+/** Handles one request, and responds even if the handler throws. */
 export async function respond(request: IncomingMessage, response: ServerResponse, options: Responding): Promise<void> {
   const given = await answerTo(request, options);
   response.statusCode = given.code ?? 200;
@@ -71,7 +73,7 @@ async function bodyOf(request: IncomingMessage): Promise<string> {
   return (await readBody(request, MOST_BODY_BYTES, tooLong)).toString();
 }
 
-/** Headers may hold nothing else. */
+/** Keeps only printable ASCII, because headers may contain nothing else. */
 function plainAscii(text: string): string {
   return text.replace(/[^\x20-\x7e]/g, '?').slice(0, 500);
 }

@@ -1,3 +1,5 @@
+// Routes the requests of the data API. Discovery and OpenAPI documents are served directly, and requests for objects go
+// to their resource after the caller's RBAC rights have been checked.
 import { dataApiGroup, dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { requireAccess, requirePodLogs } from '../callers/access.ts';
@@ -9,7 +11,7 @@ import { apiGroup, resourceList } from './discovery.ts';
 import { openApiDocument, openApiIndex, openApiPath, openApiV2 } from './open-api.ts';
 import type { ApiAnswer, ApiRequest } from './respond.ts';
 
-/** Answers every request: for objects after the caller's rights are checked, for descriptions at once. */
+/** Returns the handler for all authenticated requests. */
 export function routerFor(
   client: KubeClient,
   served: readonly ServedResource[],

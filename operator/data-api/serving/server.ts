@@ -1,3 +1,5 @@
+// The HTTPS server of the data API. It requests a client certificate, so that only the Kubernetes API server is served,
+// and its certificates can be replaced while it runs.
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { FrontProxy } from '../callers/front-proxy.ts';
@@ -5,35 +7,36 @@ import type { ServingCertificate } from '../certificates/certificate-keeper.ts';
 import { respond, type Responding } from './respond.ts';
 
 export interface ApiServerOptions extends Responding {
-  /** 0 for any free one. */
+  /** 0 for any free port. */
   readonly port: number;
-  /** Default: all. */
+  /** Default: all addresses. */
   readonly host?: string | undefined;
   readonly certificate: ServingCertificate;
 }
 
 export interface ApiServer {
   readonly port: number;
-  /** Counts from the next connection on. */
+  /** Takes effect for new connections. */
   setCertificate(certificate: ServingCertificate): void;
   setFrontProxy(frontProxy: FrontProxy | undefined): void;
   close(): Promise<void>;
 }
 
-/** Serves HTTPS to the API server, and to nobody else. */
+/** Resolves when the server is listening. */
 export async function openApiServer(options: ApiServerOptions): Promise<ApiServer> {
   let { certificate, frontProxy } = options;
   const context = () => ({
     cert: certificate.certificate,
     key: certificate.key,
-    // Without an authority Node would accept those of the web.
+    // Without a CA, Node would trust the public CAs of the web.
     ca: frontProxy?.ca ?? certificate.authorities,
     minVersion: 'TLSv1.2' as const,
   });
   const server = createServer({ ...context(), requestCert: true, rejectUnauthorized: false }, (request, response) => {
     void respond(request, response, { ...options, frontProxy });
   });
-  // Longer than the API server keeps a connection: otherwise it may send a request while we close.
+  // Longer than the API server keeps an idle connection. Otherwise it might send a request just as this server closes
+  // the connection.
   server.keepAliveTimeout = 120_000;
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject);

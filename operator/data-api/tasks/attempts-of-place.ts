@@ -1,3 +1,5 @@
+// Searches one Redis for the running and ended task attempts that match a list request of the data API. Ended attempts
+// come from ring buffers, and a warning says when those no longer cover the requested period.
 import { attemptName, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import { secondText } from '#core/attempts/show/record-warnings.ts';
 import { endedAtMsIn, orderOf, showEnded, showRunning, type TaskAttempt } from '#core/attempts/show/show-attempt.ts';
@@ -9,7 +11,7 @@ import { namesOf, type RecordLocation } from './record-door.ts';
 
 export interface AskedAttempts {
   readonly asked: TaskSelection;
-  /** `orderOf` the last attempt of the page before. Empty for the first page. */
+  /** The sort key (`attemptSortKeyOf`) of the last attempt of the previous page. Empty for the first page. */
   readonly after: string;
   readonly most: number;
   readonly nowMs: number;
@@ -24,7 +26,7 @@ export function isAttemptWanted({ isWanted }: TaskSelection, attempt: TaskAttemp
   return isWanted({ ...namesOf(metadata), task, taskId, state, queue, pod, pool }, `${task}\n${taskId}\n${error}`);
 }
 
-/** The running and ended attempts of one place that may belong on a page. Some may come twice. */
+/** Returns the attempts that may belong on a page. Some may be returned twice. */
 export async function attemptsOfPlace(
   { kept, namespace }: RecordLocation,
   page: AskedAttempts,
@@ -49,7 +51,8 @@ export async function attemptsOfPlace(
   }
   if (warnings.length > 0) ended = ended.concat(await searchNames(kept, asked.valuesOf('task'), search));
   const wanted = running.filter((each) => isAttemptWanted(asked, each));
-  // Of two ends of one attempt the last counts. One may have been given up before its cause was known.
+  // Of two ends of one attempt the last wins, so ends without a cause go first. An attempt may have been abandoned
+  // before the cause was known.
   const ordered = [...ended.filter(lacksCause), ...ended.filter((each) => !lacksCause(each))];
   return { items: [...wanted, ...ordered.map((each) => showEnded(each, namespace))], warnings };
 }
@@ -73,7 +76,7 @@ function searchFor({ asked, after, most }: AskedAttempts, namespace: string): At
   return {
     ...{ sinceMs: asked.sinceMs ?? 0, untilMs: Math.min(asked.untilMs ?? Infinity, lastMs), most },
     clues: exact?.map((value) => JSON.stringify(value)),
-    // It is asked for each kept attempt, so it makes no object.
+    // Called for every stored attempt, so it avoids building the API object.
     isWanted: (attempt) => {
       const { task, id: taskId, state, queue, at, error = '' } = attempt;
       const fields = { task, taskId, state, queue, pod: at.pod, pool: at.pool, 'metadata.namespace': namespace };

@@ -1,3 +1,5 @@
+// Serves the PoolCost resource of the data API (`kubectl get poolcosts`): the slot and GPU time of each pool in a
+// period, divided by what it was used for. It sums the daily totals in Redis.
 import { addPoolUse, emptyPoolUse, type PoolUse } from '#core/cost/charges.ts';
 import { costLimits, dayMs, dayOf } from '#core/cost/cost-limits.ts';
 import { poolCostColumns, showPoolCost, type PoolCost } from '#core/cost/show-pool-cost.ts';
@@ -14,7 +16,7 @@ interface Period {
   readonly untilMs?: number | undefined;
 }
 
-/** `kubectl get poolcosts`: the time of each pool's slots and GPUs, and who used it. */
+/** The default period is the last 30 days. */
 export class PoolCosts implements ServedResource<PoolCost> {
   readonly kind = 'PoolCost';
   readonly plural = 'poolcosts';
@@ -47,7 +49,7 @@ export class PoolCosts implements ServedResource<PoolCost> {
     const [first, last] = [Math.max(asked, oldest), dayOf(Math.min(nowMs, (period.untilMs ?? Infinity) - 1))];
     const days = Array.from({ length: Math.max(0, last - first + 1) }, (_, at) => first + at);
     const sums = new Map<string, { readonly namespace: string; readonly pool: string; readonly use: PoolUse }>();
-    // Gaps of the record need no warning here: they are the part `unknown`.
+    // Gaps in the attempt record need no warning here, because they show in the category `unknown`.
     const visited = await this.#records.visit({ namespace, sinceMs: nowMs }, async (place) => {
       const read = await Promise.all(days.map((day) => place.kept.costs.pools(day)));
       for (const [pool, use] of read.flatMap((pools) => [...pools])) {

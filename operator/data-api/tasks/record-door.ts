@@ -1,3 +1,5 @@
+// The data API's access to recorded task attempts and their statistics, which are stored in the Redis of each
+// connection that a namespace's TaskQueues use. It adds warnings if the data has gaps or is stale.
 import { recordWarnings, type RecordState } from '#core/attempts/show/record-warnings.ts';
 import { taskSelectionOf, type TaskSelection } from '#core/attempts/show/task-selection.ts';
 import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
@@ -10,7 +12,7 @@ import type { Selection } from '../contents/served-resource.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { visitResults, type Visited } from './visit-results.ts';
 
-/** One Redis with attempts of one namespace. */
+/** One Redis with the attempts of one namespace. */
 export interface RecordLocation extends RecordState {
   readonly namespace: string;
   /** The name of the connection Secret. */
@@ -18,7 +20,7 @@ export interface RecordLocation extends RecordState {
   readonly kept: KeptAttempts;
 }
 
-/** Finds what is kept of the attempts of a namespace: in the Redis of each connection that its TaskQueues use. */
+/** Opens the attempt stores of a namespace. */
 export class RecordDoor {
   readonly #client: KubeClient;
   readonly #door: Pick<QueueDoor, 'list' | 'visit'>;
@@ -33,7 +35,7 @@ export class RecordDoor {
     return new KeptAttempts({ client: results, prefix: settings.resultKeyPrefix, namespaceUid });
   }
 
-  /** Does something with each place of a namespace, or of all. `work` may resolve to warnings of its own. */
+  /** Calls `work` for each store of a namespace, or of all namespaces. `work` may resolve to warnings of its own. */
   visit(
     { namespace, sinceMs }: { readonly namespace: string | undefined; readonly sinceMs?: number | undefined },
     work: (place: RecordLocation) => Promise<readonly string[] | undefined>,
@@ -47,20 +49,23 @@ export class RecordDoor {
   }
 }
 
-/** Reads the selectors of a request. `known` are the keys of the kind. */
+/** Parses the selectors of a request, or throws `BadRequest`. `known` are the selectable fields of the kind. */
 export function askedIn({ labels, fields }: Selection, known: readonly string[], nowMs: number): TaskSelection {
   const asked = taskSelectionOf([...labels, ...fields], known, nowMs);
   if (asked.ok) return asked.value;
   throw new ApiFailure('BadRequest', asked.error);
 }
 
-/** An object that was not found may be in the Redis that did not answer. */
+/**
+ * Throws `ServiceUnavailable` instead of returning undefined if a Redis did not respond, because the object may be
+ * there.
+ */
 export function foundOrUnavailable<Item>(item: Item | undefined, { unreachable }: Visited): Item | undefined {
   if (item === undefined && unreachable !== undefined) throw new ApiFailure('ServiceUnavailable', unreachable);
   return item;
 }
 
-/** The fields that every kind can be selected by. */
+/** Returns the fields by which every kind can be selected. */
 export function namesOf({
   name,
   namespace,

@@ -1,3 +1,5 @@
+// Creates the resources of the data API that are built from what workers record about their task attempts: attempts,
+// failures, summaries, workers, running tasks, logs and pool costs.
 import type { KubeClient } from '#io/kube/client.ts';
 import type { ContentsOptions } from '../contents/dead-letters.ts';
 import type { ServedResource } from '../contents/served-resource.ts';
@@ -10,7 +12,7 @@ import { TaskLogs } from './task-logs.ts';
 import { TaskSummaries } from './task-summaries.ts';
 import { TaskWorkers } from './task-workers.ts';
 
-/** The kinds that are made from what workers record of their attempts. */
+/** All of them except the logs share one gateway to the attempt stores. */
 export function recordedTasks(client: KubeClient, contents: ContentsOptions): readonly ServedResource[] {
   const records = new RecordDoor(client, contents.door);
   return [

@@ -1,3 +1,5 @@
+// Serves the RunningTask resource of the data API: `kubectl get runningtask ID` shows the arguments of a running task,
+// and deleting it revokes the task.
 import { attemptName, type BegunAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import type { FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
 import { taskObject } from '#core/attempts/show/task-object.ts';
@@ -29,16 +31,15 @@ const columns: readonly Column<RunningTask>[] = [
 ];
 
 /**
- * `kubectl get runningtask ID` shows the arguments of a task that runs, and `delete` revokes it. It is a kind of its own
- * because a role that may read attempts must not see arguments by that. Only tasks in the namespace's own record are
- * found, also where namespaces share a broker.
+ * Separate from TaskAttempt, so that the right to read attempts does not reveal arguments. Finds only tasks in the
+ * namespace's own attempt record, even if namespaces share a broker.
  */
 export class RunningTasks implements ServedResource<RunningTask> {
   readonly kind = 'RunningTask';
   readonly plural = 'runningtasks';
   readonly singular = 'runningtask';
   readonly shortNames = [];
-  /** `taskattempts` lists them. */
+  /** There is no list, because `taskattempts` lists running tasks. */
   readonly verbs = ['get', 'delete'] as const;
   readonly schema = toOpenApiSchema(runningTaskSchema);
   readonly columns = columns;
@@ -87,7 +88,10 @@ export class RunningTasks implements ServedResource<RunningTask> {
     return foundOrUnavailable(found[0], visited);
   }
 
-  /** Connections with different brokers may share the Redis of the record, so the task's queue decides. */
+  /**
+   * Connections with different brokers may share the Redis of the attempt record, so the task's queue determines the
+   * broker.
+   */
   async #brokerOf(namespace: string, { attempt: { queue } }: Found): Promise<OperatorBroker> {
     const { door } = this.#finder;
     const taskQueue = (await door.list(namespace)).find(({ metadata }) => metadata.name === queue);

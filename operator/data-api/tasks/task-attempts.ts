@@ -1,3 +1,5 @@
+// Serves the TaskAttempt resource of the data API (`kubectl get taskattempts`): the running, scheduled and ended
+// attempts of all tasks, whoever sent them, merged from all Redis servers into one sorted, paginated list.
 import { attemptName, latestOf, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import {
   orderOf,
@@ -19,18 +21,21 @@ import { attemptsOfPlace, isAttemptWanted } from './attempts-of-place.ts';
 import { askedIn, foundOrUnavailable, type RecordDoor, type RecordLocation } from './record-door.ts';
 
 const [usualPage, largestPage] = [500, 2_000];
-/** A schedule may hold millions. People want to see what comes next. */
+/**
+ * Maximum number of scheduled messages that are read per queue. A schedule may hold millions, and users want to see
+ * what comes next.
+ */
 const mostScheduled = 2_000;
 const selectors = ['task', 'taskId', 'state', 'queue', 'pod', 'pool', 'text', 'since', 'until'];
 
 interface ScheduleSearch {
   readonly hasQueue: (name: string) => boolean;
   readonly isWanted: (attempt: TaskAttempt) => boolean;
-  /** Only so many are held at a time, however many queues there are. */
+  /** Maximum number of attempts that are kept in memory, however many queues there are. */
   readonly most: number;
 }
 
-/** `kubectl get taskattempts`: the tasks that run, are scheduled or have ended, whoever sent them. */
+/** Scheduled attempts are listed only if a selector asks for that state. */
 export class TaskAttempts implements ServedResource<TaskAttempt> {
   readonly kind = 'TaskAttempt';
   readonly plural = 'taskattempts';
@@ -65,7 +70,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
       });
       found = found.concat(scheduled);
     }
-    // An attempt that ends during the reading is found twice. Its end comes later in `found`, and counts.
+    // An attempt that ends during the request is found twice. Its end comes later in `found`, and wins.
     const distinct = [...new Map(found.map((each) => [each.metadata.uid, each])).values()];
     const ordered = inOrder(distinct).filter(({ order }) => order > after);
     const last = ordered.length > size ? ordered[size - 1]?.order : undefined;
@@ -103,7 +108,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
         warnings.push(`TaskQueue ${name}: only the next ${mostScheduled} of ${count} scheduled tasks were looked at`);
       if (count === 0) return false;
       const own = (await waiting.readScheduled(mostScheduled)).flatMap((each) => showScheduled(each, name, home) ?? []);
-      // Two TaskQueues may be one queue of the broker.
+      // Two TaskQueues may refer to the same queue in the broker.
       const distinct = new Map([...items, ...own.filter(isWanted)].map((each) => [each.metadata.uid, each]));
       items = inOrder([...distinct.values()])
         .slice(0, most)
@@ -114,7 +119,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
   }
 }
 
-/** The attempts with this name, or the latest ones of the task with this id. */
+/** Finds the attempts with this name, or the latest ones of the task with this id. */
 async function findIn({ kept, namespace }: RecordLocation, name: string): Promise<readonly TaskAttempt[]> {
   const isWanted = (each: Pick<EndedAttempt, 'id' | 'retries' | 'beganAtMs'>): boolean =>
     each.id === name || attemptName(each) === name;

@@ -1,3 +1,5 @@
+// Serves the TaskFailure resource of the data API (`kubectl get taskfailures`): failed task attempts, grouped by task
+// name and error, with the most recently seen group first.
 import { showFailure, taskFailureColumns, type TaskFailure } from '#core/attempts/show/show-failure.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskFailureSchema } from '#core/resources/queue-contents/task-failure.ts';
@@ -12,7 +14,7 @@ interface Asked {
   readonly withTraceback: boolean;
 }
 
-/** `kubectl get taskfailures`: failures of tasks by name and error, the last seen first. */
+/** Only a single TaskFailure includes its traceback. */
 export class TaskFailures implements ServedResource<TaskFailure> {
   readonly kind = 'TaskFailure';
   readonly plural = 'taskfailures';

@@ -1,3 +1,5 @@
+// Serves the TaskLog resource of the data API (`kubectl get tasklogs`): the tail of each attempt's log, which workers
+// store in Redis so that it outlives their pods. Callers also need the right to read pod logs.
 import type { TaskSelection } from '#core/attempts/show/task-selection.ts';
 import { rangeOfRun, rangesOfStep, type IdRange } from '#core/logs/id-ranges.ts';
 import { logLimits } from '#core/logs/kept-log.ts';
@@ -15,7 +17,7 @@ import { ApiFailure } from '../serving/api-failure.ts';
 import { askedIn, foundOrUnavailable } from './record-door.ts';
 import { visitResults, type Visited } from './visit-results.ts';
 
-/** An answer has a few megabytes at most. */
+/** Maximum number of logs per response, which keeps it within a few megabytes. */
 const mostLogs = 200;
 
 const rangesBy: Readonly<Record<string, (value: string) => readonly IdRange[]>> = {
@@ -24,7 +26,7 @@ const rangesBy: Readonly<Record<string, (value: string) => readonly IdRange[]>> 
   run: (run48) => [rangeOfRun(run48)],
 };
 
-/** `kubectl get tasklogs`: what workers kept of the logs of attempts. */
+/** Logs are selected by task id, step or run. */
 export class TaskLogs implements ServedResource<TaskLog> {
   readonly kind = 'TaskLog';
   readonly plural = 'tasklogs';
@@ -59,7 +61,7 @@ export class TaskLogs implements ServedResource<TaskLog> {
     return foundOrUnavailable(log, found);
   }
 
-  /** The latest first. */
+  /** Returns the logs, latest first. */
   async #read(
     namespace: string | undefined,
     ranges: readonly IdRange[] | undefined,
@@ -76,7 +78,10 @@ export class TaskLogs implements ServedResource<TaskLog> {
     return { ...visited, items };
   }
 
-  /** Workers know only the name of their namespace. A later one with the same name must not see the logs of this one. */
+  /**
+   * Workers know only the name of their namespace. A later namespace with the same name must not see the logs of this
+   * one.
+   */
   async #createdAtMs(namespace: string): Promise<number> {
     const found = await readClusterObject(this.#client, resources.namespaces, namespace).catch((error: unknown) => {
       if (isKubeError(error, 'Forbidden')) return undefined;
@@ -86,7 +91,7 @@ export class TaskLogs implements ServedResource<TaskLog> {
   }
 }
 
-/** Undefined if all logs are asked for. */
+/** Returns the requested ranges of task ids, or undefined if all logs are requested. */
 function rangesIn(asked: TaskSelection): readonly IdRange[] | undefined {
   const [key, ...others] = asked.keys;
   if (key === undefined) return undefined;

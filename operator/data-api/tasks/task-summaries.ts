@@ -1,3 +1,5 @@
+// Serves the TaskSummary resource of the data API (`kubectl get tasksummaries`): the statistics of each task name in a
+// period, summed from the time buckets in Redis.
 import { keptLimits, otherTasks } from '#core/attempts/fold/kept-limits.ts';
 import { knownSinceMs } from '#core/attempts/fold/record-gaps.ts';
 import { unpackAttempts } from '#core/attempts/fold/recorded-attempt.ts';
@@ -18,7 +20,7 @@ import { askedIn, foundOrUnavailable, namesOf, type RecordDoor, type RecordLocat
 import type { Visited } from './visit-results.ts';
 
 const usualMs = 3_600_000;
-/** So many steps are read at the same time. */
+/** The number of time buckets that are read concurrently. */
 const stepsAtOnce = 24;
 
 interface Asked {
@@ -29,7 +31,7 @@ interface Asked {
   readonly isWanted: (task: string, namespace: string) => boolean;
 }
 
-/** `kubectl get tasksummaries`: the figures of each task name. */
+/** The default period is the last hour. */
 export class TaskSummaries implements ServedResource<TaskSummary> {
   readonly kind = 'TaskSummary';
   readonly plural = 'tasksummaries';
@@ -80,7 +82,7 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
   }
 }
 
-/** Adds what one place has. Resolves to warnings. */
+/** Adds the data of one Redis to `all`. Resolves to warnings. */
 async function gather(
   all: Map<string, TaskFacts>,
   { kept, namespace, progress }: RecordLocation,

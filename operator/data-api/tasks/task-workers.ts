@@ -1,3 +1,5 @@
+// Serves the TaskWorker resource of the data API (`kubectl get taskworkers`): each worker pod, with the tasks that it
+// is running now according to its attempt events.
 import { showWorker, taskWorkerColumns, type TaskWorker } from '#core/attempts/show/show-worker.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskWorkerSchema } from '#core/resources/queue-contents/task-worker.ts';
@@ -5,7 +7,7 @@ import type { ObjectRef, Page, Selection, ServedResource } from '../contents/ser
 import { askedIn, foundOrUnavailable, namesOf, type RecordDoor } from './record-door.ts';
 import type { Visited } from './visit-results.ts';
 
-/** `kubectl get taskworkers`: what each worker runs now. */
+/** Workers can be selected by pool. */
 export class TaskWorkers implements ServedResource<TaskWorker> {
   readonly kind = 'TaskWorker';
   readonly plural = 'taskworkers';

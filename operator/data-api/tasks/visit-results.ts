@@ -1,17 +1,19 @@
+// Iterates over the distinct result backends (Redis) that the TaskQueues of a namespace use, for the data API's
+// resources about attempts and logs. Connections that fail become warnings, so that the others are still read.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { resultsPlaceOf, type OpenConnection } from '../../connections/connection-state.ts';
 import type { QueueDoor } from '../contents/queue-door.ts';
 
 export interface Visited {
-  /** What the answer may lack, in sentences. */
+  /** A sentence for each reason why the response may be incomplete. */
   readonly warnings: string[];
   /** Set if a connection did not work. */
   readonly unreachable: string | undefined;
 }
 
 /**
- * Does something once with each Redis of results that the TaskQueues of a namespace use, or those of all. `work` may
- * resolve to warnings of its own. `inUseSinceMs` is when the oldest TaskQueue of the connection was created.
+ * Calls `work` once for each Redis of a namespace, or of all namespaces. `work` may resolve to warnings of its own.
+ * `inUseSinceMs` is when the oldest TaskQueue of the connection was created.
  */
 export async function visitResults(
   door: Pick<QueueDoor, 'list' | 'visit'>,

@@ -1,3 +1,5 @@
+// Lists, searches or drops the waiting tasks of queues for the data API, one time-limited page per request. A search
+// that finds nothing but could not see everything fails, because an empty list would claim that there is no such task.
 import { showQueuedTask, type QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { waitingChoiceOf, type WaitingChoice } from '#core/queue-contents/waiting/waiting-choice.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -13,20 +15,22 @@ import { gapsOf, MOST_OF_QUEUE, stayedText } from './search-gaps.ts';
 import { tokenIn, tokenText, type SearchToken } from './search-token.ts';
 import { strayQueues, type StrayQueue } from './stray-queues.ts';
 
-/** Stores the ends of messages that have left a queue. */
+/** Stores the outcomes of messages that were dropped from a queue. */
 export type EndDrop = (drop: Drop, queue: OpenQueue, taskQueue: TaskQueue) => Promise<void>;
 
 const MOST_OF_PAGE = 5_000;
 const MOST_NOTES = 5;
-/** A page ends after this time, even if it is empty. So clients can show progress, and a search ends when they give up. */
+/**
+ * A page ends after this time, even if it is empty. That lets clients show progress, and ends a search when they give
+ * up.
+ */
 const PAGE_MS = 2_000;
-/** For a client that names no limit, and so may not ask for a next page. The API server waits a minute. */
+/**
+ * The timeout for a client that sets no limit, and so may not request a next page. The API server waits only a minute.
+ */
 const WHOLE_MS = 20_000;
 
-/**
- * Lists waiting tasks queue by queue, and with `end` drops them. A search that found nothing and did not see everything
- * throws, because an empty list would say that there is no such task.
- */
+/** Returns one page of waiting tasks, queue by queue. With `end`, it also drops them. */
 export async function pageOfWaiting(door: QueueDoor, selection: Selection, end?: EndDrop): Promise<Page<QueuedTask>> {
   const choice = waitingChoiceOf(selection.labels, selection.fields);
   if (!choice.ok) throw new ApiFailure('BadRequest', choice.error);
@@ -37,13 +41,13 @@ export async function pageOfWaiting(door: QueueDoor, selection: Selection, end?:
   const page = new WaitingPage({ choice: choice.value, limit: selection.limit, after, end });
   await door.visit(queues, page.gaps, (queue, taskQueue) => page.fill(queue, taskQueue));
   const namesQueue = [...selection.labels, ...selection.fields].some(({ key }) => key === 'queue');
-  // Nothing is dropped from a queue without a TaskQueue, and who names a TaskQueue does not ask for one.
+  // Stray queues are skipped when tasks are dropped, and when the request names an existing TaskQueue.
   if (end === undefined && !page.hasEnded && namesQueue === (chosen.length === 0))
     await page.addStrays(await strayQueues(door, all, page.notes), choice.value.isSearch || namesQueue);
   return page.finish();
 }
 
-/** It sorts behind the keys of all TaskQueues. */
+/** Sorts after the keys of all TaskQueues. */
 const keyOfStray = ({ namespace, name }: StrayQueue): string => `~${namespace}/${name}`;
 
 interface Source {
@@ -63,7 +67,10 @@ interface PageOrder {
 
 class WaitingPage {
   readonly gaps: string[] = [];
-  /** Of queues without a TaskQueue. They fail no search, or a Redis with too many keys would fail each. */
+  /**
+   * Warnings about stray queues. Unlike `gaps` they do not fail a search, or a Redis with too many keys would fail
+   * every search.
+   */
   readonly notes: string[] = [];
   readonly #order: PageOrder;
   readonly #items: QueuedTask[] = [];
@@ -75,7 +82,7 @@ class WaitingPage {
     this.#order = order;
   }
 
-  /** Adds what a queue has. Resolves to whether the page ends in it. */
+  /** Adds the tasks of a queue. Resolves to whether the page ends in that queue. */
   async fill(queue: OpenQueue, taskQueue: TaskQueue): Promise<boolean> {
     const { choice, end } = this.#order;
     const search = await this.#read({
@@ -91,11 +98,12 @@ class WaitingPage {
     return this.#last !== undefined;
   }
 
-  /** Adds the tasks of queues without a TaskQueue if they are asked for, and otherwise names these queues. */
+  /** Adds the tasks of stray queues if they are requested, and otherwise only a warning that names each queue. */
   async addStrays(strays: readonly StrayQueue[], areAsked: boolean): Promise<void> {
     const { choice, after } = this.#order;
     const left = strays.filter((each) => keyOfStray(each) >= (after?.queue ?? '') && choice.within(each) !== undefined);
-    // The time that it took to find them must not leave each page a single step.
+    // Extends the deadline, so that the time it took to find the stray queues does not leave each page with a single
+    // step.
     this.#endsAtMs = Math.max(this.#endsAtMs ?? 0, performance.now() + PAGE_MS);
     for (const queue of left.sort((one, other) => (keyOfStray(one) < keyOfStray(other) ? -1 : 1))) {
       if (areAsked) await this.#readStray(queue);
@@ -145,7 +153,7 @@ class WaitingPage {
     throw new ApiFailure('ServiceUnavailable', `it is not known whether such a task waits: ${gaps}`);
   }
 
-  /** Resolves to how many tasks of the queue were shown so far, or to undefined if it has no more to show. */
+  /** Resolves to the number of the queue's tasks that were shown so far, or to undefined if it has no more to show. */
   async #collect({ show, end }: Source, search: WaitingSearch, before: number): Promise<number | undefined> {
     const { choice, limit = MOST_OF_PAGE } = this.#order;
     const [mostOfQueue, mostOfPage] = [choice.isSearch ? Infinity : MOST_OF_QUEUE, Math.min(limit, MOST_OF_PAGE)];

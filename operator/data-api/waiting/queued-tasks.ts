@@ -1,3 +1,5 @@
+// Serves the QueuedTask resource of the data API (`kubectl get queuedtasks`): the tasks that workers will take next, or
+// those with a given name or id wherever they wait. Deleting one drops it from its queue.
 import { queuedTaskColumns, showQueuedTask, type QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { queuedTaskSchema } from '#core/resources/queue-contents/queued-task.ts';
@@ -17,7 +19,7 @@ import { ApiFailure } from '../serving/api-failure.ts';
 import { pageOfWaiting, type EndDrop } from './page-of-waiting.ts';
 import { stayedText } from './search-gaps.ts';
 
-/** `kubectl get queuedtasks`: the tasks that workers take next, or those of a name or id wherever they wait. */
+/** Lists, gets and drops waiting tasks. */
 export class QueuedTasks implements ServedResource<QueuedTask> {
   readonly kind = 'QueuedTask';
   readonly plural = 'queuedtasks';
@@ -65,24 +67,27 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
     return { ...page, items: await this.#options.workflows.nameIn(page.items) };
   }
 
-  /** The pools are read first, so that nothing leaves a queue if they cannot be. */
+  /**
+   * Returns the function that completes a drop. The pools are read first, so that nothing leaves a queue if they cannot
+   * be read.
+   */
   async #ending(namespace: string | undefined): Promise<EndDrop> {
     if (namespace === undefined) throw new ApiFailure('BadRequest', 'tasks are dropped in one namespace; name it');
-    // Kubernetes also asks while it deletes a namespace, and then nothing is shown or dropped.
+    // Kubernetes also sends this request while it deletes a namespace, and then nothing is shown or dropped.
     if (!(await this.#options.door.mayShow(namespace))) return () => Promise.resolve();
     const scope = { resource: resources.workerPools, namespace };
     const pools = await listObjects<WorkerPool>(this.#client, scope).catch((error: unknown) => {
       if (isKubeError(error, 'Forbidden')) return undefined;
       throw error;
     });
-    // The role of an older release may not list them. The operator knows the pools, and ends the drops that are left.
+    // The RBAC role of an older release may not list pools. The operator knows them, and completes the remaining drops.
     if (pools === undefined) return () => Promise.resolve();
     const withOwnResults = queuesWithOwnResults(pools.objects);
     return (drop, { connection }, taskQueue) => endDrop(drop, { connection, taskQueue, withOwnResults });
   }
 }
 
-/** The step of a search that comes to the message with a mark. */
+/** Advances a search until it reaches the message with this mark. */
 async function stepTo({ queue, mark }: NamedPlace, drops: boolean): Promise<SearchStep | undefined> {
   const search = queue.contents.waiting.search({ matches: (each) => each.mark === mark, withMarks: true, drops });
   for (;;) {

@@ -1,10 +1,15 @@
+// Builds the warnings that say which waiting tasks a list or search of the data API could not see, such as messages in
+// RabbitMQ, tasks held in the operator, or tasks that wait for their eta in workers.
 import { numberText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { WaitingChoice } from '#core/queue-contents/waiting/waiting-choice.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WaitingSearch } from '#io/brokers/waiting-search.ts';
 import type { OpenQueue } from '../contents/queue-door.ts';
 
-/** A queue may hold millions. Without a name or id to look for, people want to see what comes next. */
+/**
+ * Maximum number of tasks that are listed per queue. A queue may hold millions, and without a name or id to search for,
+ * users want to see what comes next.
+ */
 export const MOST_OF_QUEUE = 500;
 
 export interface Searched {
@@ -13,7 +18,7 @@ export interface Searched {
   readonly search: WaitingSearch;
 }
 
-/** What a list of waiting tasks has not looked at in a queue, in sentences. */
+/** Returns a sentence for each part of a queue that the list did not cover. */
 export async function gapsOf(searched: Searched, choice: WaitingChoice): Promise<readonly string[]> {
   const { name, contents } = searched.queue;
   const [waiting, scheduled] = await Promise.all([contents.waiting.count(), contents.waiting.countScheduled()]);
@@ -24,7 +29,10 @@ export async function gapsOf(searched: Searched, choice: WaitingChoice): Promise
   return [`TaskQueue ${name}: these are the first ${MOST_OF_QUEUE} of ${waiting + scheduled}; ${way}`];
 }
 
-/** Parked messages are in Redis with every broker. */
+/**
+ * Warns of messages that the broker cannot list. Parked messages are in Redis with every broker, and so are always
+ * visible.
+ */
 async function hiddenIn({ name, connection, contents }: OpenQueue, waiting: number): Promise<readonly string[]> {
   const { traits } = connection.broker;
   if (traits.canListWaiting) return [];

@@ -1,3 +1,5 @@
+// Encodes and validates the continue token for lists of waiting tasks, which records where in which queue the previous
+// page ended.
 import { z } from 'zod';
 import { decodeToken, encodeToken, invalidToken } from '../serving/continue-token.ts';
 
@@ -15,7 +17,7 @@ const tokenSchema = z.object({
   /** How many tasks of that queue were on earlier pages. */
   shown: count,
   hasFound: z.boolean(),
-  /** The first thing that earlier pages could not look at. */
+  /** The first thing that earlier pages could not search. */
   gap: z.string().optional(),
 });
 

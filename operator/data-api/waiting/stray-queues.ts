@@ -1,3 +1,5 @@
+// Finds stray queues for the data API: queues in a broker in which tasks wait, but which no TaskQueue refers to, often
+// because a sender misspelled a name.
 import { defined } from '#core/base/defined.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { ignoreScanDeniedAnnotation } from '#core/connection/scan-annotation.ts';
@@ -12,14 +14,15 @@ export interface StrayQueue extends OpenQueue {
   readonly stray: Stray;
 }
 
-/** No further broker is looked at after this time. The API server waits a minute for an answer. */
+/** No further broker is searched after this time, because the API server waits only a minute for a response. */
 const BEGIN_WITHIN_MS = 15_000;
 
 const wireNameOf = ({ metadata, spec }: TaskQueue): string => spec.queueName ?? metadata.name;
 
 /**
- * Looks in the brokers that these TaskQueues use, which must be all of their namespaces. Adds to `warnings` where not all
- * was seen. Of a connection that does not work, its TaskQueues speak.
+ * Searches the brokers that these TaskQueues use. `taskQueues` must be complete for their namespaces. Adds a warning
+ * wherever the search was incomplete. A connection that does not work is skipped, because its TaskQueues already report
+ * that.
  */
 export async function strayQueues(
   door: QueueDoor,
@@ -46,7 +49,7 @@ interface Home {
 }
 
 async function straysIn(door: QueueDoor, { namespace, own, others }: Home, warnings: string[]): Promise<StrayQueue[]> {
-  // Two Secrets may lead to one database, so a name counts as known whatever its connection.
+  // Two Secrets may refer to one database, so a name counts as known whatever its connection.
   const formerNames = ({ status }: TaskQueue): string[] => (status?.movedFrom ?? []).map(({ queueName }) => queueName);
   const known = new Set([...own, ...others].flatMap((each) => [wireNameOf(each), ...formerNames(each)]));
   const names = [...new Set(own.map(({ spec }) => spec.connection))];

@@ -1,3 +1,5 @@
+// Builds the Celery-specific parts of a worker pod: its command, environment, user and startup probe. The pod runs the
+// user's own image, and the launcher that starts Celery is passed as an argument of `python -c`.
 import type { V1EnvVar, V1Probe } from '@kubernetes/client-node';
 import { defined } from '#core/base/defined.ts';
 import { kibibytesOf } from '#core/resources/child-limits.ts';
@@ -10,14 +12,16 @@ import { sharedMemoryOf } from '../pod-volumes.ts';
 import { buildEnvironment, type EnvironmentInputs } from '../worker-environment.ts';
 import { launcher, withoutWhiteSpace } from './launcher.ts';
 
-/** The first user that is added to an image has this number. Files of such images are often for that user only. */
+/**
+ * The UID of the first user that is added to an image. The files of such images are often readable by that user only.
+ */
 const firstUser = 1_000;
-/** Images for OpenShift let the group 0 read and write what their user may. */
+/** Images for OpenShift give group 0 the same access as their user. */
 const rootGroup = 0;
-/** The group of files in volumes, as for Arpeggio's own workers, so that both can share a claim. */
+/** The group of files in volumes. It is the same as for TypeScript workers, so that both can share a claim. */
 const volumeGroup = 65_532;
 
-/** Greenlets take one more task after they were asked to stop. */
+/** Celery's greenlet pools take one more task after they were told to stop. */
 const takesOneMore: ReadonlySet<string> = new Set(['gevent', 'eventlet']);
 
 export interface CeleryInputs extends EnvironmentInputs {
@@ -27,7 +31,7 @@ export interface CeleryInputs extends EnvironmentInputs {
   readonly synchronousQueues: readonly string[] | undefined;
 }
 
-/** Pods of an unmodified Celery worker in the user's own image. */
+/** The runtime settings for an unmodified Celery worker. */
 export function celeryRuntime(pool: WorkerPool, inputs: CeleryInputs): PodRuntime {
   const { spec } = pool;
   const { celery } = spec;
@@ -40,7 +44,7 @@ export function celeryRuntime(pool: WorkerPool, inputs: CeleryInputs): PodRuntim
     user: { runAsUser: spec.runAsUser ?? firstUser, runAsGroup: rootGroup, fsGroup: volumeGroup },
     graceSeconds: tasksInTurn * inputs.drainSeconds + handBackSeconds,
     folders: [
-      // Without it the pool prefork does not start for users other than root.
+      // Without it, Celery's prefork pool does not start for users other than root.
       sharedMemoryOf(),
     ],
     container: {
@@ -48,13 +52,13 @@ export function celeryRuntime(pool: WorkerPool, inputs: CeleryInputs): PodRuntim
       env: [...connectionVariables(inputs.connection, celery), ...buildEnvironment(pool, inputs, variables)],
       startupProbe: isOnline(python),
       terminationMessagePolicy: 'FallbackToLogsOnError',
-      // The root file system stays writable, because many images write beside their code.
+      // The root file system stays writable, because many images write next to their code.
       securityContext: restrictedContainer,
     },
   };
 }
 
-/** What the container of a pool's beat runs instead of the worker. The launcher adds the place of the state file. */
+/** The command of a pool's beat container. The launcher adds the path of the state file. */
 export function beatCommand({ celery }: WorkerPoolSpec): Pick<PodRuntime['container'], 'command' | 'args'> {
   if (celery?.beat === undefined) throw new Error('the pool has no celery.beat');
   const { scheduler } = celery.beat;
@@ -73,7 +77,7 @@ function commandOf(
     : { command: [...python, '-c', ...launcher.words.map(literal)], args };
 }
 
-/** Kubernetes replaces `$(NAME)` in commands, and reads `$$` as `$`. */
+/** Escapes `$`, because Kubernetes expands `$(NAME)` in commands and reads `$$` as `$`. */
 function literal(text: string): string {
   return text.replaceAll('$', '$$$$');
 }
@@ -90,7 +94,7 @@ function workerArguments({ concurrency }: WorkerPoolSpec, celery: CeleryWorkerSe
   return ['-A', app, 'worker', ...Object.entries(options).flatMap(([name, value]) => [name, String(value)]), ...args];
 }
 
-/** Each URL comes from the Secret itself, so that it stands neither in the Deployment nor in the list of processes. */
+/** Each URL is a reference to the Secret, so that it appears neither in the Deployment nor in the process list. */
 function connectionVariables(connection: string, { keep = [] }: CeleryWorkerSettings): readonly Desired<V1EnvVar>[] {
   const names = celeryVariables.filter((name) => name !== 'CELERY_RESULT_BACKEND' || !keep.includes('ResultBackend'));
   return names.map((name) => {
@@ -112,7 +116,7 @@ function ownVariables(
     ARPEGGIO_CELERY: JSON.stringify({ pool, ...options }),
     // With a value from the image or from envFrom, tasks would be lost whenever a pod stops.
     REMAP_SIGTERM: '',
-    // The user's number has no name in most images, and Python asks for one.
+    // The UID has no user name in most images, and Python needs one.
     ...(keep.includes('Home') ? {} : { HOME: '/tmp' }),
     USER: 'celery',
     LOGNAME: 'celery',
@@ -120,15 +124,15 @@ function ownVariables(
 }
 
 /**
- * A pod is ready once its worker is online, so that a rollout never replaces working pods by broken ones. Afterwards
- * nothing is asked: work must not make a pod unready.
+ * A startup probe makes a pod ready once its worker is online, so that a rollout never replaces working pods with
+ * broken ones. There is no probe afterwards, because work must not make a pod unready.
  */
 function isOnline(python: readonly string[]): Desired<V1Probe> {
   return {
     exec: { command: [...python, '-S', '-c', literal(launcher.probe)] },
     periodSeconds: 1,
     timeoutSeconds: 60,
-    // A day at least: a worker may wait for its broker, and another start would not help it.
+    // Allows at least a day: a worker may be waiting for its broker, and a restart would not help.
     failureThreshold: 1_728,
   };
 }

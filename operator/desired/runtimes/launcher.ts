@@ -1,16 +1,24 @@
+// Packs the launcher, the Python package that starts the worker in a Celery pod, into compressed arguments for `python
+// -c`. The user's image therefore needs nothing but Celery.
 import { deflateSync } from 'node:zlib';
 import { compactLauncherProtocol, launcherProtocol } from '#core/celery/launcher-terms.ts';
 import { pythonSources, type PythonSources } from './python-sources.ts';
 
-/** The Python in the pod of a Celery pool. It needs nothing in the image but Celery. */
+/** The launcher in the form in which it is embedded in a pod. */
 export interface Launcher {
-  /** What follows `python -c`, before Celery's own options: a short program, and the package that it unpacks. */
+  /**
+   * The arguments after `python -c` and before Celery's own options: a short bootstrap program, and the package that it
+   * unpacks.
+   */
   readonly words: readonly string[];
   /** The program of the startup probe. */
   readonly probe: string;
 }
 
-/** Linux refuses an argument of 128 KiB. All arguments together may have 2 MiB, and a Deployment 1.5 MB. */
+/**
+ * The length of each argument. Linux rejects one of 128 KiB. All arguments together may have 2 MiB, and a Deployment
+ * 1.5 MB.
+ */
 const PART_CHARACTERS = 100_000;
 
 export function packLauncher(sources: PythonSources): Launcher {
@@ -27,7 +35,10 @@ export function packLauncher(sources: PythonSources): Launcher {
   return { words: [launcherProtocol + command('bootstrap'), ...parts], probe: command('startup_probe') };
 }
 
-/** The same words for an entrypoint. Many end with `exec $@`, which splits words at white space. */
+/**
+ * Encodes the arguments without whitespace, for an image's entrypoint. Many end with `exec $@`, which splits arguments
+ * at whitespace.
+ */
 export function withoutWhiteSpace([program = '', ...parts]: readonly string[]): readonly string[] {
   const packed = Buffer.from(program).toString('base64');
   return [`exec(__import__('base64').b64decode('${packed}'))${compactLauncherProtocol}`, ...parts];

@@ -1,13 +1,15 @@
+// Loads the Python sources that the operator embeds in the pods of Celery pools, from the bundle or from `python/` in a
+// checkout.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The text of each file, by its path below `python/`. */
 export type PythonSources = Readonly<Record<string, string>>;
 
-/** The sources as JSON. Set in a bundle, which has no folder `python/` beside it. */
+/** The sources as JSON. It is defined only in a bundle, which has no `python/` folder next to it. */
 declare const BUNDLED_PYTHON_SOURCES: string | undefined;
 
-/** The Python that runs in the pods of Celery pools, in the order of the paths. */
+/** Returns the sources, sorted by path. */
 export function pythonSources(): PythonSources {
   if (typeof BUNDLED_PYTHON_SOURCES === 'string') return JSON.parse(BUNDLED_PYTHON_SOURCES) as PythonSources;
   const root = join(import.meta.dirname, '../../../python');

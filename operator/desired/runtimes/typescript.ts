@@ -1,3 +1,5 @@
+// Builds the parts of a worker pod that are specific to Arpeggio's TypeScript worker: its user, environment and
+// liveness probe. Any change here replaces all running pods at the next upgrade of the operator.
 import { defined } from '#core/base/defined.ts';
 import { kibibytesOf } from '#core/resources/child-limits.ts';
 import { healthPort } from '#core/resources/pod-ports-and-probe.ts';
@@ -5,24 +7,25 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { handBackSeconds, type PodRuntime, restrictedContainer } from '../pod-runtime.ts';
 import { buildEnvironment, type EnvironmentInputs } from '../worker-environment.ts';
 
-/** The user in Arpeggio's worker image. Images made FROM it need no other. */
+/** The user in Arpeggio's worker image. Images built FROM it need no other. */
 const workerUser = 65_532;
 
-/** What the kubelet asks the worker. */
+/** The HTTP request of the kubelet's probes. */
 export const healthRequest = { path: '/healthz', port: healthPort.containerPort } as const;
 
-/** Pods of Arpeggio's own worker. What stands here is in pods that run: any change replaces them at the next upgrade. */
+/** The runtime settings for the TypeScript worker. */
 export function typescriptRuntime(pool: WorkerPool, inputs: EnvironmentInputs): PodRuntime {
   return {
     user: { runAsUser: pool.spec.runAsUser ?? workerUser, runAsGroup: workerUser, fsGroup: workerUser },
     graceSeconds: inputs.drainSeconds + handBackSeconds,
-    // Older worker images pass the readiness probe before their tasks are loaded. If that fails, most end within seconds.
+    // Older worker images pass the readiness probe before their tasks are loaded. If loading fails, most exit within
+    // seconds.
     minReadySeconds: 10,
     folders: [],
     container: {
       env: buildEnvironment(pool, inputs, limitsOf(pool)),
       ports: [healthPort],
-      // It allows five minutes, since one task that blocks everything else must not look like a dead worker.
+      // The probe allows five minutes, since one task that blocks everything else must not look like a dead worker.
       livenessProbe: {
         httpGet: healthRequest,
         periodSeconds: 30,
@@ -34,7 +37,7 @@ export function typescriptRuntime(pool: WorkerPool, inputs: EnvironmentInputs): 
   };
 }
 
-/** Variables that are there only if the pool sets them, so that other pods stay as they are. */
+/** These variables are set only if the pool configures them, so that the pods of other pools do not change. */
 function limitsOf({ spec }: WorkerPool): Readonly<Record<string, string>> {
   const { maxTasksPerChild: tasks, maxMemoryPerChild: memory } = spec;
   const limits = {

@@ -1,3 +1,5 @@
+// The interfaces through which the task result cache (the `cache` option of tasks) reads a live run and reaches the
+// outside.
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import type { RunIdentity } from '#core/workflow/publish/message.ts';
 import type { LeftTexts } from '#core/workflow/state/left-texts.ts';

@@ -1,3 +1,5 @@
+// Computes the cache keys of a run's due tasks from their name, arguments and cache version. A chunk or batch also gets
+// one key for each item. The work per pass is limited, so that a large map cannot block the operator.
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { areTooManyItems, type CacheBounds } from '#core/cache/cache-entry.ts';
@@ -25,9 +27,11 @@ export interface CachedTask {
 }
 
 export interface Keys {
-  /** Undefined if the call cannot be made. Such a task goes the usual way, and fails or waits there. */
+  /** Undefined if the call cannot be built. Such a task is handled like an uncached one, and fails or waits there. */
   readonly key: string | undefined;
-  /** For a chunk or batch: the key of each item. Its results are kept under these, and `key` only finds older entries. */
+  /**
+   * For a chunk or batch: the key of each item. Its results are stored under these, and `key` only finds older entries.
+   */
   readonly items?: readonly string[];
 }
 
@@ -35,19 +39,19 @@ export interface KeyedCall extends CachedTask, Keys {}
 
 export interface CallKeys {
   readonly calls: readonly KeyedCall[];
-  /** Texts that further calls need from the run's store. */
+  /** Stored results that must be fetched before further keys can be computed. */
   readonly needs: readonly LeftTexts[];
-  /** Further calls were left for the next turn, and need nothing. */
+  /** Whether calls were deferred to the next pass only because of the limit per pass. */
   readonly hasMore: boolean;
 }
 
-/** The most calls that may wait for texts at a time. */
+/** Maximum number of calls that may wait for stored results at a time. */
 const mostFetched = 200;
 
-/** About the most keys that one turn computes, or asks the cache about. */
+/** Approximate maximum number of keys that one pass computes or looks up. */
 export const keysPerTurn = 2_000;
 
-/** The keys under which the results of a call are kept. */
+/** The keys under which the results of a call are stored. */
 export function entryKeysOf({ key, items }: Keys): readonly string[] {
   return items ?? (key === undefined ? [] : [key]);
 }
@@ -59,7 +63,7 @@ export function cachedTaskAt({ plan, state }: RunView, at: number): CachedTask |
   return step.kind === 'Task' && step.cache !== undefined ? { at, step, member, policy: step.cache } : undefined;
 }
 
-/** The keys of the first of these tasks: of as many as one turn would send. */
+/** Computes the keys of as many of these tasks as one pass would publish, starting with the first. */
 export function keysOf(view: RunView, tasks: readonly CachedTask[], bounds?: CacheBounds): CallKeys {
   const [calls, needs]: [KeyedCall[], LeftTexts[]] = [[], []];
   let [length, count] = [0, 0];
@@ -81,7 +85,7 @@ export function keysOf(view: RunView, tasks: readonly CachedTask[], bounds?: Cac
 
 export interface Computed {
   readonly keys: Keys;
-  /** The length of the texts that were read for them. */
+  /** The length of the texts that were read to compute the keys. */
   readonly characters: number;
 }
 

@@ -1,3 +1,5 @@
+// Tracks the due tasks of one run that use the result cache: their keys, the state of their lookups, and whether
+// another call has the same key.
 import { entryKeysOf, keysPerTurn, type CachedTask, type KeyedCall } from './call-keys.ts';
 import type { Caller, SharedCalls } from './shared-calls.ts';
 
@@ -5,16 +7,15 @@ export type WithKey = KeyedCall & { readonly key: string };
 
 interface Due {
   readonly call: KeyedCall;
-  /** `Asked`: the question is under way. An answer counts only if no key of the call was forgotten since. */
+  /**
+   * `Asked` means that the lookup is in progress. Its reply counts only if no key of the call was invalidated since.
+   */
   standing: 'Open' | 'Asked' | 'Miss';
-  /** Whether another call may have one of its keys. Batches have too many keys to find that out in each turn. */
+  /** Whether another call may have one of its keys. Batches have too many keys to work that out in every pass. */
   isContested: boolean;
 }
 
-/**
- * The due cached tasks of one run, and what the cache said about each. Two tasks with one key may get different answers,
- * because each has its own `ttl`.
- */
+/** Lookups are tracked per task, because two tasks with one key may get different replies: each has its own `ttl`. */
 export class DueCalls {
   readonly #caller: Caller;
   readonly #shared: SharedCalls;
@@ -73,7 +74,7 @@ export class DueCalls {
     return due.call;
   }
 
-  /** The calls to ask the cache about in this turn. */
+  /** Returns the calls to look up in this pass, and marks their lookups as in progress. */
   ask(): readonly WithKey[] {
     const open: WithKey[] = [];
     let keys = 0;

@@ -1,3 +1,5 @@
+// Looks up a run's due tasks in the result cache, and stores each hit as the task's Celery result, so that the task
+// need not run.
 import { isoOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
@@ -15,16 +17,16 @@ import type { CachedTask } from './call-keys.ts';
 import type { WithKey } from './due-calls.ts';
 import { usableEntries, wantsOf, type Question, type Wants } from './usable-entries.ts';
 
-/** A due task whose result the cache has. */
+/** A due task whose result is in the cache. */
 export interface Hit extends CachedTask {
   readonly result: JsonText;
-  /** The Workflow that made the result, or its last item. */
+  /** The Workflow that produced the result, or its last item. */
   readonly workflow: string;
-  /** An image that made some of it, and that would not run the task now. */
+  /** An image that produced part of the result, and that would not run the task now. */
   readonly otherImage: string | undefined;
 }
 
-/** Asks the cache about due tasks. Those that are neither among the hits nor the misses have to be asked about again. */
+/** Looks up due tasks in the cache. Calls that are among neither the hits nor the misses must be looked up again. */
 export async function findHits(
   run: CachingRun,
   calls: readonly WithKey[],
@@ -45,12 +47,14 @@ export async function findHits(
   return { hits, misses };
 }
 
-/** The whole call, and then each of its items. */
+/** The lookups for a call: the key of the whole call, then the key of each item. */
 export function questionsOf({ key, items = [] }: Pick<WithKey, 'key' | 'items'>, wants: Wants): readonly Question[] {
   return [key, ...items].map((each) => ({ key: each, wants }));
 }
 
-/** Whether the entry of a whole call has a result for each item. Any task may have made it, with a list as its argument. */
+/**
+ * Whether the entry of a whole call has one result per item. Any task with a list as its argument may have produced it.
+ */
 export function isOfAll(whole: CacheEntry | undefined, items: number): whole is CacheEntry {
   return whole !== undefined && itemCount(whole.result) === items;
 }
@@ -60,7 +64,7 @@ interface Found {
   readonly entries: readonly CacheEntry[];
 }
 
-/** Reads the answers to `questionsOf`. A chunk or batch is a hit only if all its items are. */
+/** Consumes the replies to `questionsOf`. A chunk or batch is a hit only if all its items are. */
 async function resultOf(
   { view }: CachingRun,
   { step, items }: WithKey,
@@ -72,7 +76,10 @@ async function resultOf(
   return found ?? (isOfAll(whole, items.length) ? { result: whole.result, entries: [whole] } : undefined);
 }
 
-/** The list of the next entries. Undefined if one is missing, or if the list is longer than the task could return. */
+/**
+ * Joins the next `count` entries into a list. Undefined if one is missing, or if the list is longer than the task could
+ * return.
+ */
 async function listOf(
   count: number,
   mostBytes: number,
@@ -95,8 +102,8 @@ function hitOf({ at, step, member, policy }: CachedTask, { result, entries }: Fo
 }
 
 /**
- * Stores each result under the id of its task, as a worker would have, so that `AsyncResult` finds it. No worker can
- * return a list with slices of stored ones. Such a result is left out, because it would be heard as plain text.
+ * Stores each result under the id of its task, as a worker would have, so that `AsyncResult` finds it. A list that
+ * contains slices of stored lists is skipped: no worker can return one, so it would be read back as plain text.
  */
 export async function storeHits(
   { identity, view }: CachingRun,

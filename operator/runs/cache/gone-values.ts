@@ -1,3 +1,5 @@
+// Recovers from a cache hit whose large value no longer exists. The operator cannot read volumes, so it learns of this
+// only when a later task fails. The cached task then runs after all, and the failed task is retried.
 import { limits } from '#core/base/limits.ts';
 import { folderOf, isCacheFolder, keptReferences, runOfFolder } from '#core/celery/large-value.ts';
 import { goneValue } from '#core/connection/value-store-refusals.ts';
@@ -10,20 +12,20 @@ import { isCachedAt, readSlot } from '#core/workflow/state/slots.ts';
 import type { CachingRun } from './cache-ports.ts';
 
 export interface GoneValues {
-  /** Folders of the cache in which a worker did not find a value. */
+  /** Cache folders in which a worker did not find a value. */
   readonly folders: readonly string[];
-  /** Slots of the hits that had these values. Their tasks have to run after all. */
+  /** The slots of the hits that had these values. Their tasks must run after all. */
   readonly runAgain: ReadonlySet<number>;
-  /** The observations. A task that failed for the value of such a hit counts as lost, so that it runs again. */
+  /** The observations, with each task that failed because of such a hit changed to lost, so that it runs again. */
   readonly seen: readonly Observation[];
 }
 
-/** The operator cannot look at a volume, so it learns from the worker of a later task that the value of a hit is gone. */
+/** Finds the failures that a missing cached value caused, and the hits that must run again. */
 export function goneValuesIn({ view, identity }: CachingRun, seen: readonly Observation[]): GoneValues {
   const folders = [...new Set(seen.flatMap((each) => goneFolderOf(each) ?? []))];
   if (folders.length === 0) return { folders, runAgain: new Set(), seen };
   const hits = hitsIn(view, folders);
-  // The hit of another run's value may run again already, because an earlier task has failed for it.
+  // A hit with another run's value may already be running again, because an earlier task failed on that value.
   const ofHits = new Set([...hits.values(), ...folders.filter((folder) => runOfFolder(folder) !== identity.uid)]);
   const asLost = (each: Observation): Observation =>
     each.seen === 'Failed' && ofHits.has(goneFolderOf(each) ?? '') ? { ...each, seen: 'Lost' } : each;
@@ -34,12 +36,12 @@ function goneFolderOf(seen: Observation): string | undefined {
   if (seen.seen !== 'Failed') return undefined;
   const { type, message } = readError(seen.failure.exc);
   const isGone = type === 'ValueUnavailable' && (message.includes(goneValue) || message.includes('was changed there'));
-  // Workers of both runtimes name the value in these words.
+  // Workers of both runtimes use this wording to name the value.
   const folder = isGone ? folderOf(/ is in (\S+), and /.exec(message)?.[1] ?? '') : '';
   return isCacheFolder(folder) ? folder : undefined;
 }
 
-/** The folder of each hit that has its value in one of these and may run again, by slot. */
+/** For each hit that has its value in one of these folders and may run again: that folder, by slot. */
 function hitsIn({ plan, state }: RunView, folders: readonly string[]): ReadonlyMap<number, string> {
   const hits = new Map<number, string>();
   if (state.cancelled !== '') return hits;

@@ -1,3 +1,5 @@
+// Before a cached map with `chunk` or `batch` begins, looks up its items in the result cache and groups them into hits
+// and misses. The misses then fill members of their own, so that cached items are not recomputed.
 import { limits } from '#core/base/limits.ts';
 import { areTooManyItems } from '#core/cache/cache-entry.ts';
 import { cachedItemsOf, type CachedItems } from '#core/cache/uses-cache.ts';
@@ -14,12 +16,12 @@ import { keysOfItems, keysPerTurn } from './call-keys.ts';
 import { isOfAll, questionsOf } from './find-hits.ts';
 import { usableEntries, wantsOf } from './usable-entries.ts';
 
-/** A map that is about to begin. */
+/** The sorting progress of a map that is about to begin. */
 interface Sorting {
   readonly groups: Uint16Array;
-  /** How many items have their group. */
+  /** How many items have been assigned a group. */
   sorted: number;
-  /** The beginnings of the keys of its new items. If two of these are equal by chance, an item only runs later. */
+  /** Prefixes of the keys of the map's new items. If two collide by chance, an item merely runs later. */
   readonly news: Set<number>;
 }
 
@@ -31,23 +33,20 @@ interface Portion {
   readonly wants: ReturnType<typeof wantsOf>;
 }
 
-/** What one turn asks about. */
+/** The lookups of one pass. */
 interface Round {
   readonly portions: Portion[];
   keys: number;
   characters: number;
 }
 
-/**
- * Sorts the items of cached maps with `chunk` or `batch` into groups before these maps begin, so that the misses fill
- * members of their own. The groups only save work: when it is due, each member asks the cache for itself.
- */
+/** The groups are only an optimization: each member still does its own lookup when it is due. */
 export class ItemSorter {
   readonly #run: CachingRun;
   readonly #ports: CachePorts;
   /** By the slot of the map. */
   #maps = new Map<number, Sorting>();
-  /** The maps that wait for texts. */
+  /** The maps that wait for stored results to be fetched. */
   readonly #lacking = new Set<number>();
 
   constructor(run: CachingRun, ports: CachePorts) {
@@ -55,7 +54,7 @@ export class ItemSorter {
     this.#ports = ports;
   }
 
-  /** The slot of an inner map may be new in the decision that asks, so the step is given too. */
+  /** The step is passed too, because the slot of an inner map may be new in the calling decision. */
   groupsOf(slot: number, step: number): ReturnType<GroupsOf> {
     if (this.#itemsOf(step) === undefined) return {};
     const { groups, sorted = 0 } = this.#maps.get(slot) ?? {};
@@ -64,7 +63,7 @@ export class ItemSorter {
     return text === undefined ? {} : { groups: text };
   }
 
-  /** Whether another turn would sort further items. */
+  /** Whether another pass would sort further items. */
   get hasMore(): boolean {
     return this.#waiting().some(
       (slot) => !this.#lacking.has(slot) && this.groupsOf(slot, this.#stepAt(slot)) === undefined,
@@ -75,7 +74,7 @@ export class ItemSorter {
     this.#maps = new Map();
   }
 
-  /** Sorts as many items as one turn may. */
+  /** Sorts as many items as one pass allows. */
   async sort(): Promise<void> {
     const { maps } = this.#run.view.state;
     for (const slot of this.#maps.keys()) if (maps.has(slot)) this.#maps.delete(slot);
@@ -97,7 +96,10 @@ export class ItemSorter {
     of.sorted += items.length;
   }
 
-  /** While a run is suspended its maps wait, because the answers would be outdated when it goes on. */
+  /**
+   * The maps that wait to be sorted. None while the run is suspended, because the lookups would be stale when it
+   * resumes.
+   */
   #waiting(): readonly number[] {
     const { view } = this.#run;
     const slots = isPaused(this.#run) ? [] : view.evaluation.toExpand;
@@ -126,11 +128,11 @@ export class ItemSorter {
       }
       if (failureOfValue(error) === undefined) throw error;
     }
-    // Its items have no entries. The map goes the usual way, and runs or fails there.
+    // The map's items have no entries of their own. It proceeds without groups, and runs or fails like any other map.
     this.#maps.set(slot, { groups: new Uint16Array(), sorted: 0, news: new Set() });
   }
 
-  /** Adds the next items of a map to the round. Returns false if they have no entries of their own. */
+  /** Adds the next items of a map to this pass's lookups. Returns false if they have no entries of their own. */
   #gather(slot: number, round: Round): boolean {
     const { view } = this.#run;
     const cached = this.#itemsOf(this.#stepAt(slot));

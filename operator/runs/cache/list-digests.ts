@@ -1,3 +1,5 @@
+// Makes cache keys independent of the run. A long list argument is passed as ranges of the run's stored results, which
+// mean something else in another run, so each range is replaced by a SHA-256 digest of its items.
 import { createHash, type Hash } from 'node:crypto';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
@@ -9,15 +11,15 @@ import { TextsLeft } from '#core/workflow/state/left-texts.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 
 /**
- * The call with a digest of their items in the place of ranges. These name places in the run, where another run has other
- * results. Throws `TextsLeft` until all kept texts were seen, a portion at a time.
+ * Returns the call with its ranges replaced by digests. Throws `TextsLeft` until all stored results have been hashed,
+ * one batch at a time.
  */
 export function byContent(state: RunState, call: Call): Call {
   const named = (text: JsonText): JsonText => (hasRange(text) ? withDigests(state, text) : text);
   return { ...call, args: call.args.map(named), kwargs: named(call.kwargs) };
 }
 
-/** Neighbouring ranges count as one, because where one ends depends on the sizes of the results. */
+/** Adjacent ranges count as one, because where a range ends depends on the sizes of the results. */
 function withDigests(state: RunState, text: JsonText): JsonText {
   const parts: string[] = [];
   let [at, neighbours]: [number, FoundRange[]] = [0, []];
@@ -32,10 +34,10 @@ function withDigests(state: RunState, text: JsonText): JsonText {
   return [...parts, text.slice(at)].join('') as JsonText;
 }
 
-/** A digest, or a hash of the first `done` ranges. */
+/** A finished digest, or the running hash of the first `done` ranges. */
 type Progress = string | { readonly hash: Hash; done: number };
 
-/** By the text of the ranges. Like the places of items, these hold until a run is read anew. */
+/** Progress by the text of the ranges. Like the positions of items, it is valid until the run is reloaded. */
 const known = new WeakMap<RunState['items'], Map<string, Progress>>();
 
 function digestOf(state: RunState, name: string, ranges: readonly FoundRange[]): string {
@@ -58,7 +60,7 @@ function slotsOf({ maps }: RunState, range: FoundRange): readonly number[] {
   return fieldsOf(range).map((field) => slotOfField(maps, field));
 }
 
-/** The next portion of texts to fetch. */
+/** The next batch of stored results to fetch. */
 function leftOf(state: RunState, ranges: readonly FoundRange[]): TextsLeft {
   const slots = new Set<number>();
   let length = 0;
@@ -72,7 +74,10 @@ function leftOf(state: RunState, ranges: readonly FoundRange[]): TextsLeft {
   return new TextsLeft({ slots: [...slots], length });
 }
 
-/** Which results go to the value store depends on their order in time, so a result has the same name in both places. */
+/**
+ * Identifies an item by its content, whether it is inline or in the value store. Which results go to the value store
+ * depends on timing, so both forms must give the same name.
+ */
 function contentOf(item: JsonText): string {
   const [found] = keptReferences(item);
   if (found?.start !== 0) return createHash('sha256').update(item).digest('hex');

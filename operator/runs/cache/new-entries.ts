@@ -1,3 +1,4 @@
+// Turns the results of succeeded tasks into entries of the result cache, and writes them to the cache store.
 import { chunksOf } from '#core/base/chunks.ts';
 import { sizeOfResult, type NewEntry } from '#core/cache/cache-entry.ts';
 import { listItems } from '#core/celery/list-parts.ts';
@@ -26,9 +27,9 @@ export function entriesOf(
   });
 }
 
-/** Keeps entries in calls that are short enough for Redis to answer others in between. */
+/** Stores entries in batches that are small enough for Redis to serve other clients in between. */
 export async function keepEntries(store: CacheStore, all: readonly NewEntry[]): Promise<Kept & { stored: number }> {
-  // Of two results that a repeated message gave, the run keeps the first, and so does the cache.
+  // If a redelivered message produced two results, the run retains the first, and so does the cache.
   const entries = [...Map.groupBy(all, ({ key }) => key).values()].flatMap(([first]) => first ?? []);
   let [refused, evicted] = [0, 0];
   for (const part of chunksOf(entries, keysPerTurn)) {

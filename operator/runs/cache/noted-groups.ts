@@ -1,13 +1,15 @@
+// Holds back the members of a cached map until the Workflow's status has recorded a revision at which the map had
+// begun.
 import { holderOf } from '#core/workflow/state/expanded-map.ts';
 import type { CachingRun } from './cache-ports.ts';
 
 /**
- * Which items a member has depends on what the cache held when its map began. If Redis lost that unnoticed, the map would
- * begin anew with other groups, and take the results of the earlier messages for those of other items. So its members are
- * sent only when the status has a revision that would reveal the loss.
+ * Which items a member has depends on what the cache held when its map began. If Redis lost that state unnoticed, the
+ * map would begin again with other groups, and mistake the results of the earlier messages for those of other items. So
+ * members are published only once the status has a revision that would reveal the loss.
  */
 export class NotedGroups {
-  /** The revision that the members held back in this turn wait for. */
+  /** The revision that the members held back in this pass wait for. */
   awaitedRev: number | undefined;
   readonly #run: CachingRun;
   /** By the slot of a map: a revision at which it had begun. */
@@ -17,7 +19,7 @@ export class NotedGroups {
     this.#run = run;
   }
 
-  /** Whether the member in this slot may be sent. */
+  /** Whether the member in this slot may be published. */
   allows(at: number): boolean {
     const { view, rev, isAhead, notedRev } = this.#run;
     const map = holderOf(view.state.maps, at) ?? -1;

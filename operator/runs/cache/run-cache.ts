@@ -1,3 +1,6 @@
+// Applies the task result cache to one run. It turns cache hits into successes, holds back calls that are already in
+// flight in another run, and stores new results. A due task with `cache` is neither published nor counted as demand
+// until its lookup has missed.
 import type { NewEntry } from '#core/cache/cache-entry.ts';
 import type { CacheFacts } from '#core/cache/cache-status.ts';
 import { alikeOf } from '#core/canvas/alike.ts';
@@ -26,10 +29,7 @@ interface SentCall extends KeyedCall {
   readonly attempt: number;
 }
 
-/**
- * The cache as one run uses it. A turn calls `survey`, `withHits`, `sendable`, `settle` and `takeFindings`, in this order. A due task with
- * `cache` is neither sent nor counted as demand before the cache has said that it lacks the result.
- */
+/** Each pass of the run calls `survey`, `withHits`, `sendable`, `settle` and `takeFindings`, in this order. */
 export class RunCache implements CacheFacts {
   readonly hitsFrom = new Map<number, string>();
   readonly otherImages = new Map<number, string>();
@@ -48,7 +48,7 @@ export class RunCache implements CacheFacts {
   #hasMore = false;
   #lacksTexts = false;
   #isSurveyed = false;
-  /** Whether this turn holds a call back because the engine does not know all calls in flight yet. */
+  /** Whether this pass holds a call back because the engine does not know all calls in flight yet. */
   #isEarly = false;
 
   constructor(run: CachingRun, ports: CachePorts) {
@@ -74,12 +74,15 @@ export class RunCache implements CacheFacts {
     return (slot, step) => this.#sorter.groupsOf(slot, step);
   }
 
-  /** The revision that the status must have before further tasks are sent. */
+  /** The revision that the status must have before further tasks are published. */
   get awaitedRev(): number | undefined {
     return this.#noted.awaitedRev;
   }
 
-  /** Call it when the run was read anew. After a loss of data, a task may have other arguments than before. */
+  /**
+   * Discards the lookups. Call it when the run was reloaded: after data loss, a task may have other arguments than
+   * before.
+   */
   doubt(): void {
     this.#isSurveyed = false;
     this.#due.keepOnly([]);
@@ -87,7 +90,7 @@ export class RunCache implements CacheFacts {
     this.#noted.clear();
   }
 
-  /** Lets those go on who wait for this run. */
+  /** Releases the run's calls, so that the runs that wait for them can continue. */
   drop(): void {
     this.doubt();
     for (const at of this.#sent.keys()) this.#land(at);
@@ -96,8 +99,8 @@ export class RunCache implements CacheFacts {
   }
 
   /**
-   * Learns the keys of the calls that the store has in flight, since their results cannot be kept without them. Until it
-   * knows all, it returns what the turn did, and the turn ends there.
+   * Computes the keys of the calls that the stored run has in flight, because their results cannot be cached without
+   * them. Until all keys are known, it returns the outcome of the pass, which ends there.
    */
   survey(): { readonly did: 'Something' | 'Nothing' } | undefined {
     if (this.#isSurveyed) return undefined;
@@ -115,7 +118,10 @@ export class RunCache implements CacheFacts {
     return undefined;
   }
 
-  /** What was seen, and a success for each due task whose result the cache has. Undefined if the run was dropped meanwhile. */
+  /**
+   * Returns the observations plus a success for each due task whose result is cached. Undefined if the run was dropped
+   * in the meantime.
+   */
   async withHits(heard: readonly Observation[]): Promise<readonly Observation[] | undefined> {
     // A hit that a decision has deferred is looked up again.
     const seen = await this.#withHits(heard.filter((each) => !('isHit' in each)));
@@ -144,11 +150,11 @@ export class RunCache implements CacheFacts {
       const hit = { seen: 'Succeeded', result, isHit: true, isOfOtherImage: otherImage !== undefined } as const;
       return { step: step.index, member, attempt, ...hit };
     });
-    // Hits come first: if a change was refused, the result that was stored for a hit is heard like a worker's.
+    // Hits come first: if a write was refused, the result that was stored for a hit arrives like a worker's result.
     return [...successes, ...seen];
   }
 
-  /** The run as if only those cached tasks were due that have to be sent. */
+  /** A view of the run in which only those cached tasks are due that must be published. */
   sendable(): RunView {
     const { view } = this.#run;
     const { plan, state, evaluation } = view;
@@ -156,7 +162,7 @@ export class RunCache implements CacheFacts {
     this.#isEarly = false;
     this.#noted.awaitedRev = undefined;
     this.#hasMore ||= this.#sorter.hasMore;
-    // What follows a hit that has to run after all would get the lost value again.
+    // Nothing is due while a hit must run again, because its successors would get the lost value again.
     const listed = isPaused(this.#run) || this.#runAgain.size > 0 ? [] : evaluation.due;
     const alike = alikeOf(plan);
     const isPlain = (way: number): boolean => !('cache' in stepAt(plan, stepOfWay(alike, way).step));
@@ -175,8 +181,9 @@ export class RunCache implements CacheFacts {
   }
 
   /**
-   * Notes the calls that are about to be sent, and keeps the results that the decision accepted. Call it without a pause
-   * after `sendable`, and before the decision is written: a result that is not recorded yet is heard again after a crash.
+   * Registers the calls that are about to be published, and caches the results that the decision accepted. Call it
+   * synchronously after `sendable`, and before the decision is written: a result that the run has not recorded yet is
+   * received again after a crash.
    */
   async settle(
     seen: readonly Observation[],
@@ -203,24 +210,27 @@ export class RunCache implements CacheFacts {
     telemetry?.cacheUsed(settings.run.namespace, { hit: hits.length, miss: misses, bypassed, ...kept });
   }
 
-  /** `runAgain`: slots of hits that have lost their value. `hasMore`: another turn finds more, even without news. */
+  /**
+   * Returns and resets the findings of the pass. `runAgain`: the slots of hits that have lost their value. `hasMore`:
+   * another pass has work to do, even without new observations.
+   */
   takeFindings(): { readonly runAgain: ReadonlySet<number>; readonly hasMore: boolean } {
     const findings = { runAgain: this.#runAgain, hasMore: this.#hasMore };
     [this.#runAgain, this.#hasMore] = [new Set(), false];
     return findings;
   }
 
-  /** Whether the latest `sendable` could tell for each due call whether it waits for another one. */
+  /** Whether the latest `sendable` could determine for every due call whether it waits for another one. */
   get #hasJudgedAll(): boolean {
     const { identity, releasedRound } = this.#run;
     return identity.round <= releasedRound && !this.#isEarly && !this.#hasMore && !this.#lacksTexts;
   }
 
-  /** `chosen`: the keys of the calls that this turn may send already. */
+  /** `chosen` has the keys of the calls that this pass may already publish. */
   #maySend({ at }: CachedTask, chosen: Set<string>): boolean {
     const call = this.#due.get(at);
     if (call === undefined) {
-      // A turn follows by itself when texts have been fetched.
+      // No extra pass is needed for a call that waits for stored results: the fetch triggers one.
       this.#hasMore ||= !this.#lacksTexts;
       return false;
     }
@@ -231,7 +241,7 @@ export class RunCache implements CacheFacts {
     return false;
   }
 
-  /** Whether no equal call or item is in flight or chosen. If none is, this call is chosen. */
+  /** Whether no equal call or item is in flight or chosen. If so, this call is chosen. */
   #isFirst({ at, step }: CachedTask, chosen: Set<string>): boolean {
     const { sharedCalls } = this.#ports;
     const keys = this.#due.contestedKeys(at);
@@ -244,7 +254,7 @@ export class RunCache implements CacheFacts {
     return areKnown;
   }
 
-  /** The entries for a success. Only the attempt in flight is known to have had the arguments of its keys. */
+  /** The cache entries for a success. Only the attempt in flight is known to have had the arguments of its keys. */
   #entriesOf(seen: Observation): readonly NewEntry[] {
     const { plan, state } = this.#run.view;
     // A task that changed its own canvas did more than return a value.

@@ -1,40 +1,45 @@
+// Single-flight for cached tasks: while one run has a call in flight, other runs of the same engine with an equal call
+// wait for its result instead of publishing it again.
 import type { Clock } from '../ports/run-ports.ts';
 
-/** A run that takes part. */
+/** A run that uses the cache. */
 export interface Caller {
   readonly uid: string;
   /** The name of its Workflow. */
   readonly name: string;
-  /** What the cache said about this key may no longer hold. */
+  /** Invalidates the run's lookup of this key. */
   forget(key: string): void;
-  /** A call with this key was sent. */
+  /** Notifies the run that a call with this key was published. */
   contest(key: string): void;
 }
 
 export interface SharedCallsOptions {
   readonly clock: Pick<Clock, 'after' | 'nowMs'>;
-  /** Asks for a turn of a run. */
+  /** Schedules a pass of a run. */
   readonly wake: (uid: string) => void;
-  /** Whether the engine has begun all runs that an earlier one drove. */
+  /** Whether the engine has resumed all runs that an earlier engine drove. */
   readonly hasAllRuns: () => boolean;
 }
 
-/** A new engine waits this long at most to learn the calls that are in flight. One of its runs may never be begun. */
+/** Maximum time that a new engine waits to learn which calls are in flight. One of its runs may never be resumed. */
 const learningMs = 30_000;
 const lookAgainMs = 100;
 
 /**
- * The cached calls that the runs of one engine have in flight, and the runs that wait for them. Nothing of this is stored:
- * it follows from the slots of live runs. So no lock can outlive its holder, and a new engine learns it anew.
+ * The cached calls in flight, and the runs that wait for them. None of this is stored: it is derived from the slots of
+ * live runs. So no lock can outlive its holder, and a new engine rebuilds it.
  */
 export class SharedCalls {
   readonly #options: SharedCallsOptions;
-  /** A run appears once for each of its attempts. Only runs with `noCache` send a call that is in flight already. */
+  /**
+   * The runs that have each key in flight, once per attempt. Only runs with `noCache` publish a call that is already in
+   * flight.
+   */
   readonly #senders = new Map<string, Caller[]>();
   readonly #watchers = new Map<string, readonly Caller[]>();
   /** Runs with cached calls in flight whose keys are not known yet. */
   readonly #unread = new Set<Caller>();
-  /** UIDs of the runs that wait until all calls are known. */
+  /** The UIDs of the runs that wait until all calls in flight are known. */
   readonly #early = new Set<string>();
   readonly #learnsUntilMs: number;
   #stopLooking: (() => void) | undefined;
@@ -53,12 +58,12 @@ export class SharedCalls {
     this.#senders.set(key, [...(this.#senders.get(key) ?? []), caller]);
     for (const watcher of this.#watchers.get(key) ?? []) {
       watcher.contest(key);
-      // An equal call that waits for room in its queue is no demand any more.
+      // An equal call that waits under backpressure must stop counting as demand.
       if (watcher !== caller) this.#options.wake(watcher.uid);
     }
   }
 
-  /** The attempt is over, however it ended. Those who wait for it ask the cache again. */
+  /** Ends an attempt, whatever its outcome. The runs that wait for it look up the cache again. */
   landed(key: string, caller: Caller): void {
     const senders = this.#senders.get(key) ?? [];
     const others = senders.filter((_, at) => at !== senders.indexOf(caller));
@@ -80,7 +85,7 @@ export class SharedCalls {
     else this.#watchers.set(key, others);
   }
 
-  /** Says whether the run has calls in flight that it has not named with `sent`. */
+  /** Sets whether the run has calls in flight that it has not registered with `sent`. */
   setUnread(caller: Caller, isUnread: boolean): void {
     if (isUnread) this.#unread.add(caller);
     else this.#unread.delete(caller);

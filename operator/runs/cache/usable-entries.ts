@@ -1,3 +1,5 @@
+// Reads entries from the task result cache, and filters out those that a task cannot use: too old, too large, made by
+// the wrong image, or with a large value that no longer exists.
 import { chunksOf } from '#core/base/chunks.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { CacheEntry } from '#core/cache/cache-entry.ts';
@@ -12,22 +14,24 @@ import { valuesAboveOf } from '../ports/values-above.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
 import { keysPerTurn, type CachedTask } from './call-keys.ts';
 
-/** A key, and the task that would take its entry. */
+/** A cache key, and the requirements of the task that would use its entry. */
 export interface Question {
   readonly key: string;
   readonly wants: Wants;
 }
 
-/** Which entries a task can take. */
+/** The conditions under which a task can use an entry. */
 export interface Wants {
   readonly maxAgeMs: number;
   /** The images of the pools that would run the task. */
   readonly images: readonly string[];
-  /** Whether the task could return this result here and now. A condition, for example, cannot read a large value. */
+  /**
+   * Whether the task could return this result in the current run. A condition, for example, cannot read a large value.
+   */
   readonly fits: (entry: CacheEntry) => boolean;
 }
 
-/** So many large values are looked for at the same time. */
+/** How many large values are checked for existence concurrently. */
 const valuesAtOnce = 32;
 
 export function wantsOf(run: CachingRun, { at, step, member, policy }: CachedTask, { cache }: CachePorts): Wants {
@@ -43,7 +47,10 @@ export function wantsOf(run: CachingRun, { at, step, member, policy }: CachedTas
   return { maxAgeMs: policy.ttlMs, images, fits };
 }
 
-/** A binary result is stored whatever its size. So may a part of a list be, since that depends on the other parts. */
+/**
+ * The size above which a result may go to the value store for other reasons than its route. A binary result always
+ * does. A part of a list may at any size, because that depends on the other parts.
+ */
 function alsoStoredAbove(view: RunView, step: TaskStep, member: number): number {
   if (step.binary === true) return 0;
   const join = joinFor(view, step, member);
@@ -51,7 +58,9 @@ function alsoStoredAbove(view: RunView, step: TaskStep, member: number): number 
   return tasksReadByConditions(view.plan).has(step.index) ? join.above : 0;
 }
 
-/** Gives the entry for each question in turn, or undefined if none can be used. The cache is asked only as far as they are read. */
+/**
+ * Yields the entry for each lookup in order, or undefined if it is not usable. The cache is read lazily, in batches.
+ */
 export async function* usableEntries(
   { identity }: CachingRun,
   questions: readonly Question[],
@@ -73,8 +82,9 @@ export async function* usableEntries(
 }
 
 /**
- * While the value store does not answer, values count as there: the task could not store a new one either. `looked` says
- * by URL which values were found, since the items of a batch share one.
+ * Finds the folders whose values no longer exist. While the value store is unreachable, values count as present,
+ * because the task could not store a new one either. `checked` memoizes the results by URL, because the items of a
+ * batch share one value.
  */
 async function goneFolders(
   entries: readonly (CacheEntry | undefined)[],

@@ -1,3 +1,5 @@
+// Decides what `OutboxSender` does with each message in a run's outbox. The decision follows from the state slot of the
+// message's task, so a new leader decides the same.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { messageIdOf } from '#core/workflow/publish/message.ts';
 import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
@@ -8,9 +10,11 @@ import type { LiveRun } from '../run/live-run.ts';
 import type { OutboxMessage } from '../run/outbox.ts';
 
 /**
- * What to do with a message in the outbox, judged by the slot that it was made for. `Keep`: do not send it now. `Drop`:
- * its broker has it, or it is not needed any more and nobody tried to send it. `TakeBack`: it is not needed any more
- * and may have been sent.
+ * What to do with an outbox message:
+ * - `Send`: publish it.
+ * - `Keep`: do not publish it now.
+ * - `Drop`: its broker has it, or it is obsolete and was never sent.
+ * - `TakeBack`: it is obsolete and may have been sent, so withdraw it.
  */
 export type OutboxDelivery = 'Send' | 'Keep' | 'Drop' | 'TakeBack';
 
@@ -18,20 +22,21 @@ export function deliveryOf(message: OutboxMessage, run: LiveRun): OutboxDelivery
   if (message.progress === 'Sent') return 'Drop';
   const slot = slotOf(message, run);
   if (slot === undefined) return strayDelivery(message, run);
-  // A worker has reported on this message. So it was sent, although the sender could not note that.
+  // A worker has reported on this message. So it was sent, although the sender could not record that.
   if (slot.state !== 'Published') return 'Drop';
   return message.isWithheld || isCalledOff(run.plan, run.view.state, slot.place) || isPaused(run) ? 'Keep' : 'Send';
 }
 
 /**
- * For a message whose slot has ended or stands for another attempt. It is kept until the store has acknowledged that.
+ * Decides for a message whose slot has ended or belongs to another attempt. The message is kept until the store has
+ * acknowledged that change.
  */
 function strayDelivery({ progress }: OutboxMessage, { isAhead }: LiveRun): OutboxDelivery {
   if (isAhead) return 'Keep';
   return progress === 'Waiting' ? 'Drop' : 'TakeBack';
 }
 
-/** The state and place of the slot that waits for exactly this message; undefined when there is none. */
+/** The state and position of the slot that waits for exactly this message. Undefined if there is none. */
 function slotOf({ id }: OutboxMessage, { identity, view: { plan, state } }: LiveRun) {
   const fields = decodeTaskId(id);
   const step = plan.steps[fields?.step ?? -1];

@@ -1,3 +1,5 @@
+// The relay of a run's transactional outbox: publishes the recorded messages to brokers that the run's Redis cannot
+// push to (RabbitMQ, or another Redis), at least once and in order.
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';
@@ -9,19 +11,18 @@ import { runErrorOf, type RunError } from '../ports/run-error.ts';
 
 const shortestRetryMs = 100;
 const longestRetryMs = 5_000;
-/** The most messages in one call. If a call breaks, nobody knows which of them were sent. */
+/** Maximum number of messages in one call. If a call fails, it is unknown which of them were sent. */
 const mostAtOnce = 500;
 
 type Ports = Pick<RunPorts, 'broker' | 'store' | 'clock' | 'log'>;
 
 /**
- * Sends a run's messages for brokers that the run's store does not reach. This happens beside the run's turns, so a
- * broker that accepts nothing delays only its own messages. Messages are sent in the order in which they were decided,
- * one call at a time. Each is tried again until its broker has it or the slot that it was made for has ended. Which of
- * the two holds is read from the slots alone, so an operator that takes over does the same.
+ * Runs concurrently with the run's passes, so a broker that accepts nothing delays only its own messages. Messages are
+ * sent in the order in which they were decided, one call at a time. Each is retried until its broker has it or its slot
+ * has ended. That is read from the slots alone, so an operator that takes over does the same.
  *
- * RabbitMQ confirms a message only when it is on disk, and a short task ends before that. So a call delays no later
- * message once no slot waits for any of its messages.
+ * RabbitMQ confirms a message only when it is on disk, and a short task ends before that. So once no slot waits for any
+ * message of a call, later messages may overtake that call.
  */
 export class OutboxSender {
   readonly #driver: DrivenRun;
@@ -32,9 +33,9 @@ export class OutboxSender {
   #stopResting: (() => void) | undefined;
   #retryMs = shortestRetryMs;
   #isAskedAgain = false;
-  /** The call for which the sender waits, and the function that ends this wait. */
+  /** The call that the sender waits for, and the function that ends this wait. */
   #awaited: { readonly messages: readonly OutboxMessage[]; readonly pass: () => void } | undefined;
-  /** The messages of calls that go on although the sender no longer waits for them, each with its call. */
+  /** The messages of overtaken calls that are still in progress, each with its call. */
   readonly #passed = new Map<OutboxMessage, Promise<void>>();
   #isClosed = false;
 
@@ -43,14 +44,14 @@ export class OutboxSender {
     this.#ports = ports;
   }
 
-  /** Why messages could not be sent; undefined when none are to be sent. */
+  /** Why messages could not be sent. Undefined if there are none to send. */
   get error(): RunError | undefined {
     return this.#error === undefined || this.#messagesFor('Send').length === 0 ? undefined : this.#error;
   }
 
   /**
-   * Sends the messages that are due, unless that is already under way or pauses after a failure. `wasWritten`: the
-   * store has just acknowledged a change, so what is known of the run is what the store has.
+   * Sends the due messages, unless sending is in progress or backing off after a failure. `wasWritten` means that the
+   * store has just acknowledged a change, so the run in memory matches the store.
    */
   send({ wasWritten }: { readonly wasWritten: boolean }): void {
     if (this.#driver.run.outbox.isEmpty || this.#stopResting !== undefined || !this.#mayGoOn) return;
@@ -74,7 +75,7 @@ export class OutboxSender {
     await Promise.all(this.#passed.values());
   }
 
-  /** False while a turn is being written, because its outcome is not known. `send` is called again after the turn. */
+  /** False while a pass is being written, because its outcome is unknown. `send` is called again after the pass. */
   get #mayGoOn(): boolean {
     return !this.#isClosed && this.#driver.run.isCertain;
   }
@@ -90,7 +91,7 @@ export class OutboxSender {
       do {
         this.#isAskedAgain = false;
         if (!isKnown && !(await this.#isAsKnown())) return;
-        // A call is passed only just after the store has acknowledged a change.
+        // A call is overtaken only right after the store has acknowledged a change.
         isKnown = (await this.#sendAll()) === 'Passed';
       } while (this.#mustGoOn);
       this.#retryMs = shortestRetryMs;
@@ -103,8 +104,8 @@ export class OutboxSender {
   }
 
   /**
-   * Checks that the store still has the revision known here. Otherwise another operator may lead, and may have ended
-   * attempts that still look due here.
+   * Checks that the store still has the revision that is in memory. Otherwise another operator may lead, and may have
+   * ended attempts that still look due here.
    */
   async #isAsKnown(): Promise<boolean> {
     const { run } = this.#driver;
@@ -134,7 +135,7 @@ export class OutboxSender {
     return 'Done';
   }
 
-  /** Publishes messages, and waits until that is done or later messages may pass them. */
+  /** Publishes messages, and waits until that is done or later messages may overtake them. */
   async #callFor(messages: readonly OutboxMessage[]): Promise<'Done' | 'Passed'> {
     const call = this.#publish(messages);
     const passed = new Promise<'Passed'>((resolve) => {
@@ -150,8 +151,8 @@ export class OutboxSender {
   }
 
   /**
-   * The only place where a message may be published twice: when its broker took it, but the operator did not learn that
-   * or could not record it.
+   * This is the only point at which a message may be published twice: when its broker took it, but the operator did not
+   * learn that or could not record it.
    */
   async #publish(messages: readonly OutboxMessage[]): Promise<void> {
     for (const message of messages) message.progress = 'Leaving';
@@ -185,8 +186,8 @@ export class OutboxSender {
   }
 
   /**
-   * A call that broke may still reach its broker. Messages that wait there are removed, and workers are told to run
-   * none of the others.
+   * Withdraws obsolete messages, because a failed call may still have reached its broker. Messages that wait in a queue
+   * are removed, and the others are revoked.
    */
   async #takeBack(messages: readonly OutboxMessage[]): Promise<void> {
     const { broker } = this.#ports;
@@ -239,7 +240,8 @@ export class OutboxSender {
   #tell(error: RunError | undefined): void {
     const isNews = error?.message !== this.#error?.message;
     this.#error = error;
-    // A turn shows the error. It also withholds messages that could not be withheld while they were being sent.
+    // The next pass reports the error. It also withholds messages that could not be withheld while they were being
+    // sent.
     if (isNews) this.#driver.schedule();
   }
 }

@@ -1,3 +1,6 @@
+// The event loop of one Workflow run. Whenever something happens (a result, a timer, a changed setting) it runs a pass
+// of its `LiveRun`, then sends the outbox, and stores the outcome when the run ends. Passes never overlap, and failures
+// are retried with backoff.
 import { shardOf } from '#core/base/task-id.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { RecoveredRun } from '#core/workflow/recovery/recover.ts';
@@ -18,7 +21,7 @@ import { lossesTogether, noLosses, writeBack, type Losses } from '../recovery/wr
 const shortestRetryMs = 100;
 const longestRetryMs = 5_000;
 
-/** Why this operator drives a run no further, in the words of a condition. */
+/** Why this operator no longer drives a run, as the reason and message of a condition. */
 export interface Stopped {
   readonly reason: 'DataLost' | 'SpecChanged' | 'UnknownPlanVersion' | 'Deleted';
   readonly message: string;
@@ -28,16 +31,19 @@ export interface RunDriverOptions {
   readonly run: LiveRun;
   readonly shards: Shards;
   readonly ports: RunPorts & AlarmPorts & { readonly narrowTurns: NarrowTurns };
-  /** Called when there may be something new to show. */
+  /** Called when the run's status may have changed. */
   readonly onChange: () => void;
   readonly stopped?: Stopped | undefined;
-  /** What it cost to recover the run when it was begun here. Default: nothing. */
+  /** What was lost when the run was recovered on this operator. Default: nothing. */
   readonly losses?: Losses | undefined;
-  /** Messages of a later round wait for `release`, because the status has to name that round first. Default false. */
+  /**
+   * Whether the messages of a later round wait for `release`, because the status must name that round first. Default:
+   * false.
+   */
   readonly notesRounds?: boolean | undefined;
 }
 
-/** Drives one run while there is something to do, one turn at a time. Tries again when the store is away. */
+/** Drives one run for as long as there is something to do. */
 export class RunDriver {
   readonly run: LiveRun;
   stopped: Stopped | undefined;
@@ -72,7 +78,7 @@ export class RunDriver {
     };
   }
 
-  /** Why the run makes no progress or sends nothing; undefined once it goes on again. */
+  /** Why the run makes no progress or cannot publish. Undefined once it recovers. */
   get error(): RunError | undefined {
     return this.#error ?? this.#sender.error;
   }
@@ -87,23 +93,25 @@ export class RunDriver {
     return this.stopped === undefined && (this.run.view.evaluation.stage !== 'Ended' || this.run.mayTryAgain);
   }
 
-  /** True while new observations cannot lead to a turn: stopped, not released, or the store is away. */
+  /**
+   * True while new observations cannot lead to a pass: the run is stopped or not released, or the store is unreachable.
+   */
   get standsStill(): boolean {
     return this.stopped !== undefined || !this.#released || this.#error !== undefined;
   }
 
-  /** Whether `release` was called. Until then the driver has changed nothing of its run. */
+  /** Whether `release` was called. Until then the driver has not changed its run. */
   get isReleased(): boolean {
     return this.#released;
   }
 
-  /** Stops at once, for good: another operator may go on with the run. */
+  /** Stops immediately and permanently. Another operator may continue the run. */
   stop(stopped: Stopped): void {
     this.stopped = stopped;
     this.close();
   }
 
-  /** Ends everything that the driver does by itself, because its run has ended or another operator drives it. */
+  /** Stops all background activity, because the run has ended or another operator drives it. */
   close(): void {
     this.#isClosed = true;
     this.#alarm.close();
@@ -111,7 +119,7 @@ export class RunDriver {
     this.run.drop();
   }
 
-  /** Applies what the Workflow asks for now. Repeats change nothing. */
+  /** Applies the Workflow's current settings. Idempotent. */
   configure(settings: RunSettings): void {
     if (isSameSettings(settings, this.run.settings)) return;
     this.run.settings = settings;
@@ -125,8 +133,9 @@ export class RunDriver {
   }
 
   /**
-   * Lets the run publish in all rounds up to this one, because status names its home and round for other operators.
-   * Repeats change nothing. Default: the current round. Without `notesRounds` every round may publish.
+   * Lets the run publish in all rounds up to `round` (default: the current one). Call it once the status names the
+   * run's home and round, so that other operators can find it. Idempotent. Without `notesRounds`, every round may
+   * publish.
    */
   release(round?: number): void {
     const latest = this.#options.notesRounds === true ? (round ?? this.run.identity.round) : Infinity;
@@ -136,13 +145,13 @@ export class RunDriver {
     this.schedule();
   }
 
-  /** Whether messages wait until the status has the present revision (`cache/noted-groups.ts`). */
+  /** Whether messages wait until the status has the current revision (see `operator/runs/cache/noted-groups.ts`). */
   get awaitsStatus(): boolean {
     const awaited = this.run.cache?.awaitedRev;
     return awaited !== undefined && awaited > this.run.notedRev && !this.#isOver;
   }
 
-  /** Says which revision the status has. */
+  /** Records which revision the Workflow's status has. */
   noted(rev: number | undefined = -1): void {
     if (rev <= this.run.notedRev) return;
     const wasAwaited = this.awaitsStatus;
@@ -150,7 +159,7 @@ export class RunDriver {
     if (wasAwaited) this.schedule();
   }
 
-  /** Asks for a turn soon, because there are new observations or routes may have changed. */
+  /** Schedules a pass, because there are new observations or routes may have changed. */
   schedule(): void {
     if (this.#scheduled || !this.#released || this.#isOver) return;
     this.#scheduled = true;
@@ -163,7 +172,9 @@ export class RunDriver {
     await this.#sender.ended();
   }
 
-  /** True after `stop` or `close`. A successor with the same UID may own the run's places and room by then. */
+  /**
+   * True after `stop` or `close`. By then a successor with the same UID may own the run's permits and memory budget.
+   */
   get #isOver(): boolean {
     return this.#isClosed || this.stopped !== undefined;
   }
@@ -194,7 +205,8 @@ export class RunDriver {
       this.#tryLater(error);
     } finally {
       this.#busy = false;
-      // A turn that was under way when the driver was closed may have put observations back or taken more room.
+      // A pass that was in progress when the driver was closed may have returned observations to the inbox, or reserved
+      // more memory.
       if (this.#isOver) this.run.freeMemory();
       else if (!this.#scheduled) this.run.supplies.work.rest();
       this.#options.onChange();
@@ -226,7 +238,7 @@ export class RunDriver {
     this.#scheduled = true;
   }
 
-  /** Recovers a run whose Redis lost data, and goes on from what is written back. */
+  /** Writes back a recovered run after Redis lost data, and continues from the stored state. */
   async #mend(recovered: RecoveredRun | undefined, isOfCache = false): Promise<void> {
     if (recovered === undefined) {
       this.stop({ reason: 'DataLost', message: 'the Redis of the run lost its data once more than there are rounds' });
@@ -240,7 +252,10 @@ export class RunDriver {
     this.#scheduled = true;
   }
 
-  /** Stores the outcome once a round. It is heard like any result, and must not be stored again because of that. */
+  /**
+   * Stores the outcome once per round. The engine receives it like any other result, which must not cause it to be
+   * stored again.
+   */
   async #conclude(): Promise<void> {
     const { stage } = this.run.view.evaluation;
     const { round } = this.run.identity;

@@ -1,11 +1,12 @@
+// Collects from a run's driver the facts from which the Workflow's status is computed.
 import type { VerdictInput } from '#core/workflow/status/verdict.ts';
 import type { RunReport } from '#core/workflow/status/status.ts';
 import type { Route } from '../ports/route.ts';
 import type { RunDriver } from './run-driver.ts';
 
 /**
- * What the status shows of a run, except for what was lost. A run that stopped because its Workflow was deleted gives
- * no reason: nobody is left to read it.
+ * Leaves out data losses. A run that stopped because its Workflow was deleted reports no reason, because nobody is left
+ * to read it.
  */
 export function reportOf({ run, stopped, error }: RunDriver): Omit<RunReport, 'lost'> {
   const { identity, view, rev, begunAtMs, told, settings, remembered } = run;

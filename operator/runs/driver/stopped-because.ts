@@ -1,8 +1,10 @@
+// Checks that a run found in Redis is one that this operator can continue: it must have been planned by the same
+// planner version, and from the same spec.
 import { planVersion } from '#core/canvas/plan.ts';
 import type { RunHead } from '#core/workflow/state/advance.ts';
 import type { Stopped } from './run-driver.ts';
 
-/** Why this operator must leave a run alone; undefined if it may drive it. */
+/** Why this operator must not drive a run. Undefined if it may. */
 export function stoppedBecause(head: RunHead, order: { readonly digest: string }): Stopped | undefined {
   if (head.planVersion !== planVersion) {
     const message = `the run was planned by version ${head.planVersion} of the planner and this operator has ${planVersion}`;

@@ -1,27 +1,32 @@
+// Paces the passes of a run, so that wide runs (maps with thousands of tasks) batch their results and do not delay
+// narrow runs such as chains.
 import type { Clock } from '../ports/run-ports.ts';
 import { fullTurn, shortTurn, type TurnSize } from '../run/turn.ts';
 
 const slotsPerRestMs = 5_000;
 const longestRestMs = 20;
-/** With longer pauses between short turns, a wide run could not keep one fast worker busy. */
+/** With longer pauses between short passes, a wide run could not keep one fast worker busy. */
 const longestShortRestMs = 10;
-/** Status and alarms are attended to only in a pause. A run whose results come faster than it records them has none else. */
+/**
+ * Maximum time without a pause. Status and timers are handled only in pauses, and a run whose results arrive faster
+ * than it records them would otherwise have none.
+ */
 const longestWorkMs = 1_000;
-/** For so long after its turn, a narrow run is expected to want another. */
+/** How long after its last pass a narrow run counts as active. */
 const narrowForMs = 250;
 
-/** When any narrow run of an engine last took a turn. The paces of all its runs share this. */
+/** When any narrow run of an engine last had a pass. The pacers of all its runs share this. */
 export class NarrowTurns {
   lastMs = -Infinity;
 }
 
 /**
- * Decides when a run takes its next turn, and how much it does in it. A turn looks at all slots of a wide run, which
- * costs as much for one result as for a thousand. So a wide run pauses between turns while more results arrive: one
- * millisecond for every 5,000 slots, up to 20.
+ * Decides when a run's next pass starts, and how much it may do. A pass scans all slots of a wide run, which costs as
+ * much for one result as for a thousand. So a wide run pauses between passes while more results arrive: one millisecond
+ * for every 5,000 slots, up to 20.
  *
- * A full turn occupies the operator, and then Redis, for so long that each step of a chain would wait for one. So while
- * narrow runs are active, a wide run takes short turns.
+ * A full pass occupies the operator, and then Redis, long enough to delay each step of a chain. So while narrow runs
+ * are active, a wide run makes short passes.
  */
 export class TurnPace {
   readonly #clock: Clock;
@@ -35,25 +40,25 @@ export class TurnPace {
     this.#narrow = narrowTurns;
   }
 
-  /** How much the run may do in a turn that begins now. */
+  /** How much the run may do in a pass that begins now. */
   get size(): TurnSize {
     const sinceMs = this.#clock.nowMs() - this.#narrow.lastMs;
     return this.#isWide && sinceMs >= 0 && sinceMs < narrowForMs ? shortTurn : fullTurn;
   }
 
-  /** Calls `turn` when the next turn may begin. For a narrow run that is at once. */
+  /** Calls `pass` when the next pass may begin. For a narrow run that is immediately. */
   begin(turn: () => void): void {
     const work = (): void => {
       this.#begunAtMs = this.#clock.nowMs();
       turn();
     };
     const restMs = this.#notBeforeMs - this.#clock.nowMs();
-    // If the clock was set back, the pause would be too long, so it is left out.
+    // If the clock was set back, the pause would be too long, so it is skipped.
     if (restMs > 0 && restMs <= longestRestMs) this.#clock.after(restMs, work);
     else this.#clock.soon(work);
   }
 
-  /** Notes that a turn was taken, and returns whether the run has to pause now. */
+  /** Records that a pass has ended, and returns whether the run must pause now. */
   rests(slots: number): boolean {
     const restMs = Math.min(longestRestMs, Math.floor(slots / slotsPerRestMs));
     const nowMs = this.#clock.nowMs();

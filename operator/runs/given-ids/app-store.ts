@@ -1,3 +1,5 @@
+// Some Celery apps have their own result backend, which the operator cannot reach. This works out which queue's workers
+// can write results there for a run, and which of the run's tasks go to workers that cannot.
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
 import { isRoute, RoutesOfTurn, type Route, type Router } from '../ports/route.ts';
 
@@ -6,7 +8,7 @@ interface Reach {
   readonly missedBy: ReadonlySet<TaskStep>;
 }
 
-/** How the tasks of a run reach the result store of an app that keeps its own. It follows the routes at the first use. */
+/** Computed from the routes at first use, and then cached. */
 export class AppStore {
   readonly #plan: Plan;
   readonly #router: Router;
@@ -17,12 +19,12 @@ export class AppStore {
     this.#router = router;
   }
 
-  /** A queue whose workers can write to that store. Undefined if no task of the run goes to one. */
+  /** A queue whose workers can write to the app's store. Undefined if no task of the run goes to one. */
   get route(): Route | undefined {
     return this.#reach().route;
   }
 
-  /** Whether there is such a store, and the workers of this task do not write to it. */
+  /** Whether the app has its own store, and the workers of this task do not write to it. */
   isMissedBy(task: TaskStep): boolean {
     return this.#reach().missedBy.has(task);
   }

@@ -1,3 +1,5 @@
+// Applies a Celery client's `revoke()` of a client-chosen task id to the attempt that is in flight. The broadcast alone
+// is not enough: that attempt may have another id, or wait in a queue whose pool has no pod to receive it.
 import { errorText } from '#core/base/error-text.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
@@ -6,27 +8,27 @@ import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import { withdraw } from '../stopping/withdraw.ts';
 import { revokedFailure } from './revoked-ids.ts';
 
-/** Revokes that come within this time share one search of the queues. */
+/** Revokes that arrive within this time share one search of the queues. */
 const gatherMs = 20;
 
-/**
- * Passes a client's revoke of a given id on to the attempt in flight. That attempt may have an id of its own, or wait in a
- * queue whose pool has no pod that could hear the revoke.
- */
+/** Withdraws revoked attempts from their queues, and terminates running ones if the client asked for that. */
 export class ClientRevokes {
   readonly #ports: RunPorts;
   readonly #drivers: () => readonly DrivenRun[];
   readonly #unsubscribe: (() => void) | undefined;
   #stopWaiting: (() => void) | undefined;
 
-  /** `drivers` gives the runs that go on. */
+  /** `drivers` returns the active runs. */
   constructor(ports: RunPorts, drivers: () => readonly DrivenRun[]) {
     this.#ports = ports;
     this.#drivers = drivers;
     this.#unsubscribe = ports.revoked?.subscribe(() => this.pursueSoon());
   }
 
-  /** Call it now and then as well: a task may have been sent, taken over or returned to its queue since the revoke. */
+  /**
+   * Schedules a search for revoked attempts. Call it periodically as well: a task may have been published, taken over
+   * or requeued since the revoke.
+   */
   pursueSoon(): void {
     if (this.#ports.revoked?.isEmpty !== false) return;
     this.#stopWaiting ??= this.#ports.clock.after(gatherMs, () => {

@@ -1,3 +1,6 @@
+// Stores a final result under every task id that a Celery client chose, in the cases where no worker does: later
+// attempts, failures that the engine detected, and tasks that never ran. Without it the client's `AsyncResult.get()`
+// would wait forever.
 import { chunksOf } from '#core/base/chunks.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -35,28 +38,25 @@ export interface GivenEndsPorts extends Pick<RunPorts, 'results' | 'clock' | 'br
   readonly givenIds: GivenIds;
 }
 
-/** A task with a given id that has ended. */
+/** An ended task that has a client id. */
 interface Ended extends StepMember {
   readonly id: string;
-  /** Undefined within a map that never began. */
+  /** Undefined inside a map that never began. */
   readonly slot: number | undefined;
 }
 
-/** How many of the ends in one call may be results that are read for it. */
+/** Maximum number of results in one call that must first be read from the result store. */
 const copiesPerCall = 8;
 
 const valueGone = engineFailure('ValueUnavailable', 'the task succeeded, but its result is no longer stored');
 
-/**
- * Brings every id that a Celery client gave to an end where no worker does: for later attempts, for failures that the
- * engine found, and for tasks that never ran. Repeats are harmless.
- */
+/** Writes the missing results of one run's client ids. Idempotent. */
 export class GivenEnds {
   readonly #run: EndingRun;
   readonly #ports: GivenEndsPorts;
-  /** `step/member` of the tasks whose end was stored in this round. */
+  /** `step/member` of the tasks whose result was stored in this round. */
   readonly #stored = new Set<string>();
-  /** Ids of tasks that ended in an earlier round, and under which nothing stands any more. */
+  /** The ids of tasks that ended in an earlier round, and whose results are no longer stored. */
   #gone: ReadonlySet<string> = new Set();
   readonly #appStore: AppStore;
   #round = 0;
@@ -75,7 +75,7 @@ export class GivenEnds {
     return this.#isDue;
   }
 
-  /** Call it with the records of each turn, and without any when the run was read from its store. */
+  /** Call it with the records of each pass, and without any when the run was loaded from its store. */
   note(records?: readonly Recorded[]): void {
     if (this.#isDue || this.#run.plan.sent === undefined) return;
     const isOpen = ({ slot }: Recorded): boolean =>
@@ -83,7 +83,10 @@ export class GivenEnds {
     this.#isDue = this.#run.view.evaluation.stage === 'Ended' || (records?.some(isOpen) ?? true);
   }
 
-  /** Returns false while there is no room for a value; the run is told when there is. Throws what the store throws. */
+  /**
+   * Stores the missing results. Returns false while the memory budget does not allow loading a value; the run is woken
+   * when it does. Throws what the store throws.
+   */
   async store(): Promise<boolean> {
     const { identity, view, supplies } = this.#run;
     if (identity.round !== this.#round) {
@@ -114,13 +117,16 @@ export class GivenEnds {
     return true;
   }
 
-  /** For a run whose Workflow was deleted. Its tasks that have not ended count as revoked. */
+  /** Stores all results of a run whose Workflow was deleted. Tasks that have not ended count as revoked. */
   async storeAll(): Promise<void> {
     this.#isDeleted = true;
     await this.store();
   }
 
-  /** A new round may follow a loss of data, which also took the results that workers had stored. */
+  /**
+   * Finds the ids whose results are missing. A new round may follow data loss, which also removed the results that
+   * workers had stored.
+   */
   async #findGone(): Promise<ReadonlySet<string>> {
     const { plan, state } = this.#run.view;
     const [ids, gone] = [[] as string[], new Set<string>()];
@@ -134,7 +140,10 @@ export class GivenEnds {
     return gone;
   }
 
-  /** Another task with the same id on the wire will end it, and a result there would keep its worker from storing. */
+  /**
+   * False if another task is using the same id on the wire. That task will store the result, and an existing one would
+   * keep its worker from storing.
+   */
   #isFree(task: Ended | undefined): boolean {
     return task !== undefined && !this.#ports.givenIds.isHeldByOther(task.id, this.#run, task.slot);
   }
@@ -167,7 +176,8 @@ export class GivenEnds {
   #neverRuns(task: TaskStep, { slot }: Ended): boolean {
     const { plan, evaluation } = this.#run.view;
     if (evaluation.stage === 'Ended' || this.#isDeleted) return true;
-    // Several callbacks may have one id, so one that is not called must not end it while another may be.
+    // Several callbacks may share one id, so one that is skipped must not store a result while another may still be
+    // called.
     return isOfMembers(plan, task) && isOver(evaluation.states[slot ?? task.map] ?? 'Waiting');
   }
 
@@ -180,7 +190,7 @@ export class GivenEnds {
     const ran = part.filter((each) => this.#hasRun(each));
     const texts = ran.length === 0 ? [] : await this.#ports.results.read(ran.map((each) => this.#encodedIdOf(each)));
     const ends: GivenEnd[] = [];
-    // An end for the app's own store has to last until a pool has copied it.
+    // A result for the app's own store must not expire before a pool has copied it.
     const expiry = this.#appStore.route === undefined ? this.#run.plan.resultExpiry : undefined;
     for (const each of part) {
       const hasRun = ran.includes(each);
@@ -193,7 +203,7 @@ export class GivenEnds {
     return ends;
   }
 
-  /** What the worker stored under the attempt's own id, or else what the run keeps. */
+  /** What the worker stored under the attempt's encoded id, or else the outcome that the run has retained. */
   #outcomeText(at: Ended, stored = ''): Promise<string | undefined> | string {
     const { view } = this.#run;
     const { state } = readSlot(view.state.slots, at.slot ?? 0);
@@ -238,7 +248,7 @@ function isEnd(head: string | undefined): boolean {
   return head !== undefined && mayHaveEnded(head);
 }
 
-/** Whether a step is no handler, and lies within none. */
+/** Whether a step is neither a handler nor inside one. */
 function isOfMembers(plan: Plan, { role, parent }: PlanStep): boolean {
   return role === 'Member' && (parent === -1 || isOfMembers(plan, stepAt(plan, parent)));
 }

@@ -1,3 +1,5 @@
+// Maps the task ids that Celery clients chose (client ids) to the engine's encoded ids and back, for all runs of an
+// engine. Only one task at a time may use a client id, because two results under one id could not be told apart.
 import { isOver } from '#core/workflow/evaluate/element-state.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { forEachGivenId } from '#core/workflow/publish/given-id.ts';
@@ -6,14 +8,14 @@ import type { StepMember } from '#core/workflow/state/expanded-map.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
 
-/** What is needed of a `LiveRun`. */
+/** The part of a `LiveRun` that the registry needs. */
 export interface HoldingRun {
   readonly identity: RunIdentity;
   readonly view: RunView;
   readonly isAhead: boolean;
 }
 
-/** The first attempt whose message has a given id. */
+/** The first attempt of a task, whose message has a client id. */
 interface Holder {
   readonly run: HoldingRun;
   readonly slot: number;
@@ -21,17 +23,14 @@ interface Holder {
   readonly encodedId: string;
 }
 
-/** The encoded id of a task's first attempt. Only that attempt can have a given id on the wire. */
+/** The encoded id of a task's first attempt. Only that attempt can have a client id on the wire. */
 export function firstIdOf({ identity: { run48 } }: HoldingRun, { step, member }: StepMember): string {
   return taskIdOf({ run48, round: 0 }, { step, member, attempt: 0 });
 }
 
-/**
- * Which task has each id that a Celery client gave. One task at a time has it, because two results under one id could not
- * be told apart. The slots record this (`Slot.given`), so another operator finds it again.
- */
+/** Which task holds each client id. The slots record this (`Slot.given`), so another operator can rebuild it. */
 export class GivenIds {
-  /** Called when the first id is taken, after none was. */
+  /** Called when an id is taken while the registry is empty. */
   onFirst: () => void = () => undefined;
   readonly #byGiven = new Map<string, Holder>();
   readonly #byEncoded = new Map<string, Holder>();
@@ -49,7 +48,7 @@ export class GivenIds {
     return this.#byEncoded.get(encodedId)?.givenId;
   }
 
-  /** Whether a task other than that of this slot still needs the id. */
+  /** Whether a task other than the one in this slot still needs the id. */
   isHeldByOther(givenId: string, run: HoldingRun, slot: number | undefined): boolean {
     const holder = this.#byGiven.get(givenId);
     if (holder === undefined || (holder.run === run && holder.slot === slot)) return false;
@@ -57,7 +56,7 @@ export class GivenIds {
     return identity.round === 0 && (isAhead || !isOver(view.evaluation.states[holder.slot] ?? 'Skipped'));
   }
 
-  /** Gives the id to a task's first attempt. Returns false if another task still needs it. */
+  /** Assigns the id to a task's first attempt. Returns false if another task still needs it. */
   take(givenId: string, run: HoldingRun, at: StepMember & { readonly slot: number }): boolean {
     if (this.isHeldByOther(givenId, run, at.slot)) return false;
     const holder = { run, slot: at.slot, givenId, encodedId: firstIdOf(run, at) };
@@ -73,7 +72,7 @@ export class GivenIds {
     return true;
   }
 
-  /** Takes the ids that the slots of a run record. Call it when the run was read from its store. */
+  /** Registers the ids that the slots of a run record. Call it when the run was loaded from its store. */
   takeRecorded(run: HoldingRun): void {
     const { plan, state } = run.view;
     forEachGivenId(plan, (id, { index: step }, member) => {

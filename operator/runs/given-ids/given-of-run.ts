@@ -1,3 +1,5 @@
+// Decides for the attempts of one run whether a message carries the task id that a Celery client chose, and whether the
+// client has revoked that id.
 import { utf8Length } from '#core/base/utf8-length.ts';
 import { givenIdOf } from '#core/workflow/publish/given-id.ts';
 import type { StepMember } from '#core/workflow/state/expanded-map.ts';
@@ -7,14 +9,14 @@ import type { DueAttempt } from '../window/due-attempts.ts';
 import { firstIdOf, type GivenIds, type HoldingRun } from './given-ids.ts';
 import type { Revoke } from './revoked-ids.ts';
 
-/** AMQP has a message's id in a short string, its `correlation_id`. */
+/** AMQP carries a message's id in `correlation_id`, a short string of at most this length. */
 const mostAmqpBytes = 255;
 
 export interface GivenPorts extends Pick<RunPorts, 'revoked'> {
   readonly givenIds: GivenIds;
 }
 
-/** What the ids that a Celery client gave mean for the attempts of one run. */
+/** One run's view of the engine's client ids and revokes. */
 export class GivenOfRun {
   readonly #run: HoldingRun;
   readonly #ports: GivenPorts;
@@ -24,7 +26,7 @@ export class GivenOfRun {
     this.#ports = ports;
   }
 
-  /** The given id, if the message of this attempt gets it. */
+  /** Reserves and returns the client id, if the message of this attempt may use it. */
   take({ at, step, member, route }: DueAttempt): string | undefined {
     const { view, identity } = this.#run;
     const id = givenIdOf(view.plan, { step: step.index, member });
@@ -33,7 +35,10 @@ export class GivenOfRun {
     return this.#ports.givenIds.take(id, this.#run, { step: step.index, member, slot: at }) ? id : undefined;
   }
 
-  /** A client's revoke of a task's given id. A further round was asked for despite all earlier revokes. */
+  /**
+   * A client's revoke of a task's client id. Revokes from before the current round do not count, because the round was
+   * requested despite them.
+   */
   revokeOf(at: StepMember): Revoke | undefined {
     const { view, identity } = this.#run;
     const id = givenIdOf(view.plan, at);

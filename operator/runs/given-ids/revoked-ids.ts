@@ -1,24 +1,29 @@
+// Remembers the task ids that were recently revoked in a namespace, as Celery's workers do, so that the engine can stop
+// the tasks to which a client gave these ids.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { engineFailure } from '#core/workflow/state/failure.ts';
 
 export const revokedFailure = engineFailure('Cancelled', 'a Celery client revoked its id');
 
-/** As many as Celery's workers remember. */
+/** The same limit as in Celery's workers. */
 const mostRemembered = 50_000;
 
-/** A canvas that begins later than this after a revoke may use the id again. Celery's workers remember it as long. */
+/**
+ * A canvas that begins later than this after a revoke may use the id again. Celery's workers remember a revoke for the
+ * same time.
+ */
 const holdsForMs = 3 * 3_600_000;
 
 export interface Revoke {
-  /** When it was heard. 0 for a revoke that only the workers remember. */
+  /** When the revoke was received. 0 for a revoke that only the workers remember. */
   readonly atMs: number;
-  /** When the workers told of a revoke that only they remember. */
+  /** When the workers reported a revoke that only they remember. */
   readonly heardAtMs?: number;
-  /** Whether running tasks are to be ended too. */
+  /** Whether running tasks are to be terminated too. */
   readonly terminates: boolean;
 }
 
-/** The ids that were revoked lately in one namespace, for tasks whose ids a Celery client gave. */
+/** A size-limited set of revoked ids, with listeners. */
 export class RevokedIds {
   readonly #revokes = new Map<string, Revoke & { readonly isOfEngine: boolean }>();
   readonly #listeners = new Set<(ids: readonly string[]) => void>();
@@ -32,10 +37,11 @@ export class RevokedIds {
     return this.#revokes.has(id);
   }
 
-  /** Takes in the ids of one request. */
+  /** Adds the ids of one revoke request. */
   add(ids: readonly string[], revoke: Revoke): void {
     if (ids.every((id) => decodeTaskId(id) !== undefined)) return;
-    // The engine names the encoded id beside a given one. What workers remember is a mix of many requests.
+    // The engine's own revokes name the encoded id beside the client id. That says nothing about what workers remember,
+    // which mixes many requests.
     const entry = { ...revoke, isOfEngine: revoke.atMs > 0 && ids.some((id) => decodeTaskId(id) !== undefined) };
     for (const id of ids) if (revoke.atMs > 0 || !this.#revokes.has(id)) this.#revokes.set(id, entry);
     for (const id of this.#revokes.keys()) {
@@ -45,7 +51,7 @@ export class RevokedIds {
     for (const listener of this.#listeners) listener(ids);
   }
 
-  /** The latest revoke of a given id, if a client sent it and it holds for a run that began at this time. */
+  /** The latest revoke of a client id, if a client sent it and it applies to a run that began at `begunAtMs`. */
   byClient(givenId: string, firstId: () => string, begunAtMs: number): Revoke | undefined {
     const revoke = this.#revokes.get(givenId);
     if (revoke === undefined || revoke.isOfEngine) return undefined;
@@ -53,7 +59,7 @@ export class RevokedIds {
     return revoke.atMs === 0 && this.#revokes.has(firstId()) ? undefined : revoke;
   }
 
-  /** Calls `listener` after each request. Returns a function that ends this. */
+  /** Calls `listener` after each request. Returns a function that unsubscribes. */
   subscribe(listener: (ids: readonly string[]) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

@@ -1,3 +1,5 @@
+// Writes final results (SUCCESS, FAILURE or REVOKED) under the task ids that Celery clients chose, in batches, and asks
+// worker pools to copy them to an app's own result backend.
 import { isoOf } from '#core/base/iso-date.ts';
 import { limits } from '#core/base/limits.ts';
 import { encodeCopyRequest } from '#core/celery/copy-request.ts';
@@ -9,7 +11,7 @@ import type { ResultStore } from '#io/results/result-store.ts';
 import { partsByBytes } from '../memory/parts-by-bytes.ts';
 import type { RunBroker, RunPorts } from '../ports/run-ports.ts';
 
-/** How many ends go into one call of the store, and into one request to a pool. */
+/** How many results go into one call of the store, and into one request to a pool. */
 export const endsPerCall = 500;
 
 export interface Unsuccessful {
@@ -17,16 +19,19 @@ export interface Unsuccessful {
   readonly failure: Failure;
 }
 
-/** What is to be stored under an id that a Celery client gave. */
+/** A final result to store under a client id. */
 export interface GivenEnd {
   readonly id: string;
   readonly text: string;
-  /** Whether it replaces a FAILURE or REVOKED that is there. No SUCCESS is ever replaced. */
+  /** Whether it replaces an existing FAILURE or REVOKED. A SUCCESS is never replaced. */
   readonly replaces: boolean;
   readonly expiry: ResultExpiry | undefined;
 }
 
-/** Divides parts further, so that the results that are read for one fit into the memory. `readFor` names such a result. */
+/**
+ * Splits batches further, so that the results that are read for one batch fit into memory. `readFor` returns the id of
+ * such a result.
+ */
 export async function* partsThatFit<T>(
   parts: readonly (readonly T[])[],
   readFor: (each: T) => string | undefined,
@@ -39,7 +44,7 @@ export async function* partsThatFit<T>(
   }
 }
 
-/** Stores ends, and announces them to clients that wait. `isWanted` is asked at the last moment. */
+/** Stores final results, and notifies waiting clients. `isWanted` is evaluated just before the write. */
 export async function storeEnds(
   ends: readonly GivenEnd[],
   results: Pick<ResultStore, 'glance' | 'store'>,
@@ -60,7 +65,7 @@ export async function storeEnds(
   );
 }
 
-/** Asks a pool to copy these ends into its app's own result store, which the operator cannot reach. */
+/** Asks a pool to copy these results into its app's own result store, which the operator cannot reach. */
 export async function requestCopies(
   ids: readonly string[],
   { broker: connection, queue }: { readonly broker: string; readonly queue: string },

@@ -1,3 +1,5 @@
+// Wraps the engine's result store and broker so that the rest of the engine deals only in encoded task ids. Where a
+// message carries an id that a Celery client chose, the wrappers translate in both directions.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { isCopy } from '#core/celery/result-copy.ts';
 import { mayHaveEnded } from '#core/celery/result-meta.ts';
@@ -5,7 +7,7 @@ import type { Hearing, ResultListener, ResultStore } from '#io/results/result-st
 import type { RunBroker, RunPorts } from '../ports/run-ports.ts';
 import type { GivenIds } from './given-ids.ts';
 
-/** The same ports for code that knows only encoded ids. They use a given id wherever a message has one. */
+/** Returns the ports with client ids translated. */
 export function translatingPorts(ports: RunPorts, ids: GivenIds): RunPorts {
   return { ...ports, results: translatingResults(ports, ids), broker: translatingBroker(ports.broker, ids) };
 }
@@ -20,7 +22,7 @@ function translatingResults(ports: RunPorts, ids: GivenIds): ResultStore {
         look: async (part) => (await results.read(part)).map((text) => (text && isCopy(text) ? undefined : text)),
         headOf: (text) => text,
       }),
-    // Workers name the step by its encoded id there.
+    // No translation is needed: workers name the step by its encoded id there.
     openParts: async (some) => (await results.openParts?.(some)) ?? [],
     glance: (some) => underEitherId(some, ids, { look: (part) => results.glance(part), headOf: ({ head }) => head }),
     hear: (listener) => hearing(listener, ports, ids),
@@ -32,7 +34,10 @@ interface Looking<Found> {
   readonly headOf: (found: Found) => string;
 }
 
-/** Workers of pools store a result under both ids, and no client forgets the encoded one. Others know only the given id. */
+/**
+ * Looks up results by encoded id, and falls back to the client id. Workers of pools store a result under both ids, and
+ * no client can `forget()` the encoded one. Other workers know only the client id.
+ */
 function underEitherId<Found>(
   some: readonly string[],
   ids: GivenIds,
@@ -51,10 +56,13 @@ function underEitherId<Found>(
   });
 }
 
-/** How often the engine checks whether it still has to hear all results. */
+/** How often the engine checks whether it still needs to subscribe to all results. */
 const narrowAfterMs = 60_000;
 
-/** A given id may be any text. So while one is in use the engine hears all results, also those of plain tasks. */
+/**
+ * Subscribes to results. A client id may be any string, so while one is in use the subscription covers all results,
+ * including those of plain tasks.
+ */
 function hearing(listener: ResultListener, { results, clock }: RunPorts, ids: GivenIds): Hearing {
   const translating: ResultListener = {
     missed: () => listener.missed(),
@@ -67,7 +75,7 @@ function hearing(listener: ResultListener, { results, clock }: RunPorts, ids: Gi
   let isWide = false;
   let current = results.hear(translating);
   let stopWaiting = (): void => undefined;
-  // A new hearing begins with `missed`, so nothing is lost in between.
+  // A new subscription starts by calling `missed`, so no result is lost in between.
   const change = (toWide: boolean): void => {
     current.close();
     isWide = toWide;
@@ -93,8 +101,9 @@ function hearing(listener: ResultListener, { results, clock }: RunPorts, ids: Gi
 function translatingBroker(broker: RunBroker, ids: GivenIds): RunBroker {
   const onWire = (id: string): string => ids.givenIdOf(id) ?? id;
   /**
-   * A revoke names the encoded id beside the given one. By that the operator and the launcher tell it from a client's
-   * revoke, which also stops later attempts. Pairs come first, so that no request ends within one.
+   * Adds the client ids. A revoke names the encoded id beside the client id, which is how the operator and the launcher
+   * distinguish it from a client's revoke; that one also stops later attempts. Pairs come first, so that no request is
+   * split within a pair.
    */
   const withBoth = (some: ReadonlySet<string>): ReadonlySet<string> =>
     new Set([...[...some].flatMap((id) => (onWire(id) === id ? [] : [onWire(id), id])), ...some]);

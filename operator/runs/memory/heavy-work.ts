@@ -1,22 +1,20 @@
+// One run's reservation in the operator's memory budget for fetching and publishing large results (`WorkRoom`). A run
+// that waits for a reservation holds none, so runs cannot deadlock.
 import { limits } from '#core/base/limits.ts';
 import type { WorkRoom, Worker } from './work-room.ts';
 
-/** Characters that a run may handle in a turn without asking for room. */
+/** How many characters a run may handle in a pass without a reservation. */
 const freeLength = 1024 * 1024;
 
-/**
- * One run's part in the `WorkRoom`: its room for fetching and sending large texts. A run keeps its room while its next
- * turn goes on with the same texts, as after a fetch. A run that waits for room holds none, so no two runs wait for
- * each other.
- */
+/** A run keeps its reservation while its next pass continues with the same texts, as after a fetch. */
 export class HeavyWork implements Worker {
   readonly namespace: string;
-  /** Called when there is room for a request that was refused. Returns whether the run will use it. */
+  /** Called when a request that had to wait is granted. Returns whether the run will use the reservation. */
   onRoom: () => boolean = () => false;
   readonly #room: WorkRoom;
   #taken = 0;
   #awaited = 0;
-  /** True from the moment when waiting room was granted until the run uses it. */
+  /** True from the moment a waiting request is granted until the run uses the reservation. */
   #isUnused = false;
 
   constructor(room: WorkRoom, namespace: string) {
@@ -24,17 +22,17 @@ export class HeavyWork implements Worker {
     this.namespace = namespace;
   }
 
-  /** Whether this turn may handle `length` characters in total. If not, `onRoom` is called when it may. */
+  /** Whether this pass may handle `length` characters in total. If not, the callback is called when it may. */
   covers(length: number): boolean {
     if (length <= freeLength) return true;
     if (length <= this.#taken) {
       this.#isUnused = false;
       return true;
     }
-    // The run already waits for at least this much. Asking again would cost it its place.
+    // The run already waits for at least this much. A new request would lose its position in the queue.
     if (length <= this.#awaited) return false;
     this.end();
-    // The request includes what messages contain beside the texts, and the other messages of the same call.
+    // The request includes what messages contain besides the texts, and the other messages of the same call.
     const asked = Math.max(length + freeLength, limits.publishedBytesPerCall);
     if (this.#room.take(this, asked)) this.#taken = asked;
     else this.#awaited = asked;
@@ -49,21 +47,21 @@ export class HeavyWork implements Worker {
   }
 
   /**
-   * Gives the room back after a turn, unless the next turn goes on with it. Room that was granted and not used yet
-   * stays. It may be for the run's outcome, which is stored after the turns; if runs passed such room on to each other,
-   * they could all wait for ever.
+   * Releases the reservation after a pass, unless it was granted and has not been used yet. That one may be for the
+   * run's outcome, which is stored after the passes; if runs passed such reservations on to each other, they could all
+   * wait forever.
    */
   settle(): void {
     if (this.#awaited === 0 && !this.#isUnused) this.end();
   }
 
-  /** Gives back all room, also unused room, because the run has nothing more to do for now. */
+  /** Releases the reservation even if it is unused, because the run has nothing more to do for now. */
   rest(): void {
     this.#isUnused = false;
     this.settle();
   }
 
-  /** Gives back all room and withdraws any request. */
+  /** Releases the reservation and cancels any pending request. */
   end(): void {
     const taken = this.#taken;
     this.#taken = 0;

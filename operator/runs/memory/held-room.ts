@@ -1,7 +1,7 @@
-/**
- * The most characters of results that an operator keeps in memory: for one run, for the runs of a namespace, for all
- * runs.
- */
+// Limits the memory that the results of live runs occupy in the operator: per run, per namespace and in total. Above a
+// limit, results are evicted from memory, and fetched from Redis again when they are needed.
+
+/** Maximum number of characters of results in memory: for one run, for the runs of a namespace, and for all runs. */
 export interface HeldBounds {
   readonly run: number;
   readonly namespace: number;
@@ -13,8 +13,8 @@ export interface Holder {
   readonly namespace: string;
   readonly length: number;
   /**
-   * Drops texts that the store has, until at most `most` characters are in memory. More remains when the run cannot do
-   * without it.
+   * Evicts texts that the store has, until at most `maxLength` characters are in memory. More remains if the run cannot
+   * do without it.
    */
   leave(most: number): void;
 }
@@ -26,17 +26,17 @@ interface Holders {
 }
 
 /**
- * When a bound is passed, texts are dropped down to this part of it. Otherwise every further text would start a new
- * search.
+ * When a limit is exceeded, texts are evicted down to this fraction of it. Otherwise every further text would start
+ * another eviction.
  */
 const kept = 0.75;
 /**
- * Some texts cannot be dropped, such as failures. If they alone pass a bound, nothing is tried again before the total
- * has grown by this factor.
+ * Some texts, such as failures, cannot be evicted. If they alone exceed a limit, eviction is not retried until the
+ * total has grown by this factor.
  */
 const grown = 1.05;
 
-/** A bound. It is raised for a while when the texts beyond it could not be dropped. */
+/** A limit that is raised temporarily when the texts above it could not be evicted. */
 class Ceiling {
   readonly #bound: number;
   #most: number;
@@ -51,21 +51,20 @@ class Ceiling {
     return length > this.#most;
   }
 
-  /** Lowers the limit to the bound again. */
+  /** Restores the configured limit. */
   reset(): void {
     this.#most = this.#bound;
   }
 
-  /** Notes that `length` characters remain after everything that can be dropped was. */
+  /** Records that `length` characters remain after everything evictable was evicted. */
   tried(length: number): void {
     this.#most = Math.max(this.#bound, length * grown);
   }
 }
 
 /**
- * Bounds the memory that the results of runs take in an operator. Other results are left in the store until they are
- * needed. The run that holds most gives way first: no run is affected by another run's appetite, and no namespace by
- * another's.
+ * The run that holds the most is evicted from first, so that one large run does not affect other runs, nor one
+ * namespace the others.
  */
 export class HeldRoom {
   readonly #bounds: HeldBounds;
@@ -83,8 +82,8 @@ export class HeldRoom {
   }
 
   /**
-   * Notes that a holder's length has changed by `by`. With 0, the length is the same, but the holder may be able to
-   * drop more than before.
+   * Records that a holder's length has changed by `by`. With 0 the length is the same, but the holder may be able to
+   * evict more than before.
    */
   change(holder: Holder, by: number): void {
     const holders = this.#holdersIn(holder.namespace);
@@ -102,7 +101,7 @@ export class HeldRoom {
     this.#boundTogether(holders);
   }
 
-  /** Notes that a holder can now drop much that it could not do without before. */
+  /** Records that a holder can now evict much that it needed before. */
   freed(holder: Holder): void {
     this.#holdersIn(holder.namespace).ceiling.reset();
     this.#ceiling.reset();
@@ -135,7 +134,8 @@ export class HeldRoom {
 }
 
 /**
- * Makes the largest holders drop up to half of their texts each, until the namespace holds at most `most` characters.
+ * Makes the largest holders evict up to half of their texts each, until the namespace holds at most `maxLength`
+ * characters.
  */
 function lighten(holders: Holders, most: number): void {
   for (const holder of [...holders.all.keys()].sort((one, other) => other.length - one.length)) {

@@ -1,11 +1,13 @@
+// Limits the memory of task results that the operator has received but not processed yet. While the budget is full,
+// further results stay in the result store, and a later sweep finds them.
 import { limits } from '#core/base/limits.ts';
 
-/** Bounds the inboxes of all engines together. Each engine whose inboxes hold anything gets an equal share. */
+/** The budget of all engines together. Each engine whose inboxes are not empty gets an equal part. */
 export class SharedInbox {
   readonly #most: number;
   #rooms = 0;
 
-  /** `most`: characters. Default: unbounded. */
+  /** `maxLength` is in characters. Default: unlimited. */
   constructor(most = Infinity) {
     this.#most = most;
   }
@@ -14,16 +16,13 @@ export class SharedInbox {
     return this.#most / Math.max(1, this.#rooms);
   }
 
-  /** Notes that one more engine uses its room, or one less. */
+  /** Records that an engine has started or stopped using the budget. */
   change(by: 1 | -1): void {
     this.#rooms += by;
   }
 }
 
-/**
- * Bounds the inboxes of one engine together, in characters. While the room is full, no further results are taken in.
- * They stay in the result store and are found again once there is room.
- */
+/** The budget of all inboxes of one engine, in characters. */
 export class InboxRoom {
   readonly #most: number;
   readonly #shared: SharedInbox;
@@ -40,7 +39,7 @@ export class InboxRoom {
   }
 
   /**
-   * How many characters may be fetched at once. The bound may be exceeded by this much, or by a single larger result.
+   * How many characters may be fetched at once. The limit may be exceeded by this much, or by a single larger result.
    */
   get part(): number {
     return this.#bound / 8;
@@ -54,7 +53,7 @@ export class InboxRoom {
     this.#change(length);
   }
 
-  /** Gives back room. If there is room then, everyone who waits for it is called. */
+  /** Releases part of the budget. If it is then no longer full, all waiters are called. */
   give(length: number): void {
     this.#change(-length);
     if (this.isFull) return;
@@ -63,7 +62,7 @@ export class InboxRoom {
     for (const call of waiting) call();
   }
 
-  /** Calls `call` once, as soon as something was given back and there is room. */
+  /** Calls `call` once, as soon as something was released and the budget is not full. */
   onceFree(call: () => void): void {
     this.#waiting.push(call);
   }

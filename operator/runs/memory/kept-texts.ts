@@ -1,3 +1,5 @@
+// An evictable in-memory cache of the results and failures that one run has stored in Redis, by slot. `HeldRoom` makes
+// it evict texts when the operator's memory limits are exceeded.
 import type { Kept } from '#core/workflow/state/run-state.ts';
 import type { KeptText } from '#core/workflow/state/left-texts.ts';
 import type { HeldRoom, Holder } from './held-room.ts';
@@ -5,26 +7,23 @@ import type { HeldRoom, Holder } from './held-room.ts';
 export interface KeptTextsOptions {
   readonly room: HeldRoom;
   readonly namespace: string;
-  /** Whether the text of a slot may be dropped here, because the store has it and returns it when it is needed. */
+  /** Whether the text of a slot may be evicted, because the store has it and can return it when it is needed. */
   readonly mayLeave: (at: number) => boolean;
 }
 
 /** From this length on it costs less to fetch a text from the store again than to keep it in memory. */
 const longLength = 16 * 1024;
 
-/**
- * The results and failures that a run keeps, by slot. A value is the text if it is in memory, or the length of a text
- * that is left in the store.
- */
+/** Each value is either the text itself, or the length of a text that is only in the store. */
 export class KeptTexts implements Holder, Kept {
   readonly #options: KeptTextsOptions;
-  /** In the order in which they were set, the latest last. */
+  /** In the order in which they were set, oldest first. */
   #texts = new Map<number, KeptText>();
   #length = 0;
   #isCounted = false;
   #hasLeft = false;
   #isInUse = false;
-  /** Slots whose texts were fetched for use, and whether the current turn has read them. */
+  /** The slots whose texts were fetched for use, and whether the current pass has read each. */
   readonly #fetched = new Map<number, boolean>();
 
   constructor(options: KeptTextsOptions) {
@@ -35,7 +34,7 @@ export class KeptTexts implements Holder, Kept {
     return this.#options.namespace;
   }
 
-  /** Characters in memory. 0 while the texts do not count (`count`). */
+  /** The number of characters in memory. 0 while the texts do not count towards the limits (see `count`). */
   get length(): number {
     return this.#isCounted ? this.#length : 0;
   }
@@ -82,14 +81,13 @@ export class KeptTexts implements Holder, Kept {
     this.#fetched.set(at, true);
   }
 
-  /** Begins to note which of the fetched texts the turn reads. */
+  /** Starts tracking which of the fetched texts the pass reads. */
   beginTurn(): void {
     for (const at of this.#fetched.keys()) this.#fetched.set(at, false);
   }
 
   /**
-   * Drops the fetched texts that the turn did not read. Others are fetched next, and all of them together may be too
-   * much.
+   * Evicts the fetched texts that the pass did not read. Others are fetched next, and all of them together may not fit.
    */
   leaveUnused(): void {
     const before = this.#length;
@@ -102,7 +100,7 @@ export class KeptTexts implements Holder, Kept {
   }
 
   /**
-   * Marks the texts as in use or not. While they are in use none is dropped, because the fetched ones are about to be
+   * Marks the texts as in use or not. While they are in use none is evicted, because the fetched ones are about to be
    * read.
    */
   use(isInUse: boolean): void {
@@ -112,12 +110,12 @@ export class KeptTexts implements Holder, Kept {
     if (mayBeMany && this.#isCounted) this.#options.room.freed(this);
   }
 
-  /** Applies the bounds again, because more texts can be dropped than before. */
+  /** Applies the limits again, because more texts can be evicted than before. */
   bound(): void {
     this.#grow(0);
   }
 
-  /** Drops long texts first, then short ones; among each, the earliest first. */
+  /** Evicts long texts first, then short ones; within each class, oldest first. */
   leave(most: number): void {
     if (this.#isInUse) return;
     const before = this.#length;
@@ -130,7 +128,7 @@ export class KeptTexts implements Holder, Kept {
     if (this.#length !== before) this.#options.room.change(this, this.#length - before);
   }
 
-  /** Drops these texts, as far as the store has them. Returns their length. */
+  /** Evicts the texts of these slots, as far as the store has them. Returns the freed length. */
   leaveThese(slots: readonly number[]): number {
     const before = this.#length;
     for (const at of slots) this.#leave(at);
@@ -138,7 +136,7 @@ export class KeptTexts implements Holder, Kept {
     return before - this.#length;
   }
 
-  /** Makes the texts count towards the operator's bounds, or no longer once the run is over. */
+  /** Sets whether the texts count towards the operator's limits. They stop counting when the run is over. */
   count(isCounted: boolean): void {
     if (this.#isCounted === isCounted) return;
     this.#isCounted = isCounted;

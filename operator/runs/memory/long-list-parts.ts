@@ -1,3 +1,5 @@
+// Picks the results that can be evicted from the operator's memory as soon as they are recorded: the members of a long
+// list, which will probably be passed on by reference.
 import { limits } from '#core/base/limits.ts';
 import { joinsOf } from '#core/canvas/joins.ts';
 import type { Plan } from '#core/canvas/plan.ts';
@@ -7,10 +9,13 @@ import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { slotCount } from '#core/workflow/state/layout.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 
-/** A shorter result is not worth the look. */
+/** Shorter results are not worth evicting. */
 const leastLength = 16 * 1024;
 
-/** Those records whose lists will probably travel by reference, so that the operator never reads their texts again. */
+/**
+ * Selects the records whose lists will probably be passed by reference, so that the operator never reads their texts
+ * again.
+ */
 export function partsOfLongLists(plan: Plan, state: RunState, records: readonly Recorded[]): readonly Recorded[] {
   if (state.hasValueStore !== true) return [];
   const least = Math.max(leastLength, (state.listCharacters ?? limits.listBytes) / slotCount(plan, state.maps));

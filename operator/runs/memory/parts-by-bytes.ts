@@ -1,4 +1,6 @@
-/** Divides elements, in order, into parts of at most `bytesAPart` each. A larger element is a part of its own. */
+/**
+ * Splits elements, in order, into batches of at most `maxBatchBytes` each. A larger element gets a batch of its own.
+ */
 export function partsByBytes<T>(
   all: readonly T[],
   bytesOf: (each: T) => number,

@@ -1,23 +1,25 @@
+// Bundles the three memory budgets that all runs of an operator share: retained results, unprocessed results, and texts
+// that are being fetched or published. It also triggers garbage collection after long lists.
 import { HeldRoom, type HeldBounds } from './held-room.ts';
 import { SharedInbox } from './inbox-room.ts';
 import { WorkRoom, type WorkBounds } from './work-room.ts';
 
-/** The most memory that the runs of all connections may use in one operator, in characters of results. */
+/** The memory limits for the runs of all connections in one operator, in characters of results. */
 export interface MemoryBounds {
-  /** For the results that runs keep. Others are left in the store until they are needed. */
+  /** For the results that runs retain. Others stay in the store until they are needed. */
   readonly held: HeldBounds;
-  /** For results that were heard and not decided on yet. */
+  /** For results that were received and not processed yet. */
   readonly seen: number;
-  /** For texts that are being fetched or sent. */
+  /** For texts that are being fetched or published. */
   readonly work: WorkBounds;
 }
 
-/** Garbage is collected after so many characters of long lists. A collection takes some ten milliseconds. */
+/** Garbage is collected after this many characters of long lists. A collection takes about ten milliseconds. */
 const shedAfter = 3_000_000;
-/** What a task leaves in any case counts as so many. */
+/** The fixed garbage of one task counts as this many characters. */
 const taskLength = 8_000;
 
-/** The memory bounds that all runs of an operator share, whatever their connection. */
+/** The memory budgets that all runs of an operator share, whatever their connection. */
 export class RunsMemory {
   readonly held: HeldRoom;
   readonly seen: SharedInbox;
@@ -26,7 +28,7 @@ export class RunsMemory {
   readonly #shed: () => void;
   #passed = 0;
 
-  /** Default: unbounded. `shed` collects the garbage of the process. */
+  /** The limits default to unlimited. `collectGarbage` runs the garbage collector of the process. */
   constructor({ held, seen, work }: Partial<MemoryBounds> = {}, shed: () => void = () => undefined) {
     this.#shed = shed;
     this.held = new HeldRoom(held);
@@ -35,8 +37,8 @@ export class RunsMemory {
   }
 
   /**
-   * Notes that parts of a long list have passed through. Each leaves several copies, for which the process would grow
-   * although it needs none of them again.
+   * Records that parts of a long list have passed through the operator. Each leaves several garbage copies, for which
+   * the process would otherwise grow.
    */
   passedThrough(parts: number, length: number): void {
     this.#passed += parts * taskLength + length;

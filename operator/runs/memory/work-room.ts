@@ -1,4 +1,7 @@
-/** The most characters of large texts that runs may work on at once: those of a namespace, and all. */
+// A weighted, first-come-first-served semaphore that limits how much large text runs may fetch or build into messages
+// at once, per namespace and in total. A message takes several times its length in memory while it is published.
+
+/** Maximum number of characters of large texts that runs may work on at once: per namespace, and in total. */
 export interface WorkBounds {
   readonly namespace: number;
   readonly all: number;
@@ -7,27 +10,26 @@ export interface WorkBounds {
 /** A run that works on large texts, or waits to do so. */
 export interface Worker {
   readonly namespace: string;
-  /** Called when there is room for what the run asked for. That room is already taken for it. */
+  /** Called when the run's request is granted. The memory is already reserved for it. */
   readonly granted: (length: number) => void;
 }
 
 interface Waiting {
   readonly worker: Worker;
   readonly length: number;
-  /** Position in the order of asking; the lowest asked first. */
+  /** The request's sequence number; the lowest came first. */
   readonly turn: number;
 }
 
 /**
- * Bounds the work on large texts: those that are fetched, and messages that are built from them. A message takes
- * several times its length while it is sent. Runs are served in the order of asking, and a namespace that has no room
- * left delays only its own runs. A run that asks for more than the whole bound is served when nothing else is taken.
+ * A namespace that has used up its budget delays only its own runs. A request for more than the whole limit is granted
+ * when nothing else is reserved.
  */
 export class WorkRoom {
   readonly #bounds: WorkBounds;
   readonly #taken = new Map<string, number>();
   #all = 0;
-  /** Requests by namespace, each in the order of asking. */
+  /** The waiting requests by namespace, each in order of arrival. */
   readonly #waiting = new Map<string, Map<Worker, Waiting>>();
   #turns = 0;
 
@@ -40,8 +42,8 @@ export class WorkRoom {
   }
 
   /**
-   * Asks for room, and returns whether it was taken at once. If not, the worker waits until `granted` is called. A
-   * worker must hold no room when it asks.
+   * Requests a reservation, and returns whether it was granted at once. If not, `granted` is called later. The
+   * requester must hold no reservation.
    */
   take(worker: Worker, length: number): boolean {
     this.leave(worker);
@@ -57,7 +59,7 @@ export class WorkRoom {
     this.#grant();
   }
 
-  /** Withdraws a worker's request. */
+  /** Cancels a pending request. */
   leave(worker: Worker): void {
     const waiting = this.#waiting.get(worker.namespace);
     waiting?.delete(worker);
@@ -65,9 +67,9 @@ export class WorkRoom {
   }
 
   /**
-   * Grants requests in the order of asking, as long as there is room. A request that waits for room in its namespace
-   * delays only that namespace. A request that waits for the total delays everyone behind it, for otherwise its turn
-   * might never come.
+   * Grants requests in order of arrival while the budget allows. A request that waits for its namespace's limit delays
+   * only that namespace. A request that waits for the total limit delays everyone behind it, because it might otherwise
+   * starve.
    */
   #grant(asking?: Worker): void {
     const full = new Set<string>();
@@ -82,7 +84,7 @@ export class WorkRoom {
       if (this.#all > 0 && this.#all + length > this.#bounds.all) return;
       this.leave(worker);
       this.#change(namespace, length);
-      // A worker that does not need the room any more gives it back at once, which serves the next ones.
+      // A run that no longer needs the reservation releases it at once, which serves the next requests.
       if (worker !== asking) worker.granted(length);
     }
   }

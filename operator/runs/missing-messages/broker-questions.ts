@@ -1,10 +1,9 @@
+// Error handling for the broker queries of the search for lost messages. If the broker refuses one query, for lack of
+// permissions or because a key has another type, that is logged once and the other queries continue.
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { RunLog } from '../ports/run-ports.ts';
 
-/**
- * Asks a broker one question after another. If it refuses one, because of the account's rights or a key of another
- * type, that is logged once and stops only this question: the others may have answers.
- */
+/** Runs broker queries, and remembers which refusals have been logged. */
 export class BrokerQuestions {
   readonly #log: RunLog;
   readonly #told = new Set<string>();
@@ -13,7 +12,7 @@ export class BrokerQuestions {
     this.#log = log;
   }
 
-  /** Undefined when the broker refused. Throws when it did not answer at all. */
+  /** Resolves to undefined if the broker refused. Throws if it did not respond at all. */
   async ask<T>(about: string, question: () => Promise<T>): Promise<T | undefined> {
     try {
       const answer = await question();

@@ -1,3 +1,6 @@
+// Detects lost tasks in queues that unmodified Celery workers consume. Such workers may acknowledge a message before
+// they run it, so the operator must query them by remote control. A worker that does not reply may still be running any
+// task, so nothing counts as lost until all have replied.
 import { entries } from '#core/base/json-span.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
@@ -12,20 +15,22 @@ import type { MissingMessage } from './missing-message.ts';
 
 /** A message counts as missing when it still cannot be found after this long. */
 const missingForMs = 2_000;
-/** Workers are asked about a task only after this long. Most tasks have ended by then. */
+/** Workers are queried about a task only after this long. Most tasks have ended by then. */
 const patienceMs = 5_000;
-/** A message that was found is looked for again after this long. The wait then doubles each time, up to the longest. */
+/**
+ * A message that was found is checked again after this long. The interval then doubles each time, up to the maximum.
+ */
 const lookAgainMs = 5_000;
 const longestLookMs = 60_000;
-/** A search is followed by a pause of nine times its length, so searching takes at most a tenth of the time. */
+/** A search is followed by a pause of nine times its duration, so searching takes at most a tenth of the time. */
 const restFactor = 9;
-/** A task may have begun up to this long before its STARTED is heard. */
+/** A task may have begun up to this long before the operator receives its STARTED. */
 const hearingMs = 8_000;
 
-/** What is known about one message that was looked for. */
+/** What is known about one message that was searched for. */
 interface Sighting {
   readonly holder?: Holder;
-  /** When it was last found in the queue or, by Redis, with a worker. */
+  /** When it was last found in the queue or, according to Redis, with a worker. */
   readonly waitedAtMs?: number;
   readonly missingSinceMs?: number;
   readonly againMs: number;
@@ -34,20 +39,16 @@ interface Sighting {
 
 type Ports = Pick<RunPorts, 'broker' | 'clock' | 'log' | 'results'>;
 
-/**
- * Finds missing messages in queues that Celery's own workers take from. Such workers may acknowledge a message before
- * they run it, and then only they know what they run. A worker that does not answer may still be running any task, so
- * nothing is judged until all have answered.
- */
+/** Tracks the searches for the messages of one engine. */
 export class CeleryMissingMessages {
   readonly #ports: Ports;
   readonly #questions: BrokerQuestions;
   readonly #shutdownNotices: ShutdownNotices;
-  /** From this time on results are certainly heard. */
+  /** From this time on, the engine has certainly received all results. */
   #hearingSinceMs: number | undefined;
   #sightings = new Map<string, Sighting>();
   #workers: Workers | undefined;
-  /** How long the workers took to answer the last time. */
+  /** How long the workers took to reply the last time. */
   #censusMs = 0;
   #restUntilMs = 0;
   #isErrorTold = false;
@@ -58,7 +59,7 @@ export class CeleryMissingMessages {
     this.#shutdownNotices = new ShutdownNotices(ports);
   }
 
-  /** Begins to listen for shutdown notices. Call it before the first task is sent to a queue with `isAsked`. */
+  /** Subscribes to workers' shutdown notices. Call it before the first task is published to a queue with `isAsked`. */
   listen(): void {
     this.#shutdownNotices.listen();
   }
@@ -111,13 +112,13 @@ export class CeleryMissingMessages {
     this.#tell(unheld, census);
     if (!census.workers.ok) return [];
     const certain = unheld.filter((each) => this.#isStillMissing(each, nowMs));
-    // When every task has a holder, the answer does not list the workers.
+    // When every task has a holder, the reply does not list the workers.
     return unheld.length === 0 ? [] : this.#judged(certain, this.#workersOf(census.workers.value, nowMs), nowMs);
   }
 
   /**
-   * Returns the messages that, by Redis, are neither in their queue nor with a worker. For a message that is there, any
-   * earlier holder is forgotten.
+   * Returns the messages that, according to Redis, are neither in their queue nor with a worker. For a message that is
+   * found, any earlier holder is forgotten.
    */
   async #unplaced(due: readonly Outstanding[], nowMs: number): Promise<readonly Outstanding[]> {
     const unplaced: Outstanding[] = [];
@@ -182,15 +183,19 @@ export class CeleryMissingMessages {
   }
 
   /**
-   * A worker that took the message along when it shut down had left before the message was first missed. Once such a
-   * worker has had its time to finish, nobody runs the task any more, and later shutdowns do not matter.
+   * The workers that may have the message. A worker that took it along when it shut down had left before the message
+   * was first missed. Once such a worker has had time to finish, nobody runs the task any more, and later shutdowns do
+   * not matter.
    */
   #whoMayHaveIt({ id }: Outstanding, workers: Workers, nowMs: number): Workers {
     const sinceMs = this.#sightings.get(id)?.missingSinceMs ?? nowMs;
     return nowMs - sinceMs <= leavingMs ? workers : { ...workers, leftAtMs: new Map(), unheardUntilMs: undefined };
   }
 
-  /** The worker that stored STARTED. Undefined if this engine was not listening then: the time is not certain. */
+  /**
+   * The worker that stored STARTED. Undefined if this engine was not subscribed then, because the time is then
+   * uncertain.
+   */
   #starterOf(each: Outstanding, meta: string | undefined, nowMs: number): Holder | undefined {
     const { slots } = each.driver.run.view.state;
     const heardMs = nowMs - ageMsOf(each);
@@ -212,7 +217,10 @@ export class CeleryMissingMessages {
   }
 }
 
-/** Tolerance for start times of workers. They tell their uptime in whole seconds, each at its own moment. */
+/**
+ * Tolerance when comparing the start times of workers. They report their uptime in whole seconds, each at a different
+ * moment.
+ */
 const samenessMs = 3_000;
 
 function areSame(one: ReadonlyMap<string, number>, other: ReadonlyMap<string, number>, withinMs: number): boolean {
@@ -226,12 +234,12 @@ function isAsked({ driver, slot }: Outstanding): boolean {
   return driver.run.routeOf(slot)?.isAsked === true;
 }
 
-/** Time since the message was sent or, for a running task, since its start was heard. */
+/** The time since the message was published or, for a running task, since its start was received. */
 function ageMsOf({ driver, slot }: Outstanding): number {
   return (driver.run.nowTicks - ticksAt(driver.run.view.state.slots, slot)) * tickMs;
 }
 
-/** When the message was sent or, for a running task, when the whole run began: it cannot have been sent earlier. */
+/** When the message was published. For a running task this is the start of the whole run, as a lower bound. */
 function sentAfterMs(each: Outstanding, nowMs: number): number {
   const { run } = each.driver;
   const isSent = slotStateAt(run.view.state.slots, each.slot) === 'Published';

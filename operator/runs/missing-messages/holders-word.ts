@@ -1,3 +1,6 @@
+// Applies the attempt events that workers of pools write when a task starts or ends (`core/attempts/attempt-note.ts`)
+// to the runs. An event from the worker that holds a task takes precedence over anything inferred from queues or
+// timeouts. Other workers write no events, so their results always count.
 import { decodeNote, isNoteText, noteTimes, type AttemptNote } from '#core/attempts/attempt-note.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId, encodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
@@ -12,29 +15,25 @@ import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import { RevokedMessages } from '../stopping/revoked-messages.ts';
 
-/** By then a busy worker too has said that it runs a task which it had just begun. */
+/** By then even a busy worker has reported that it runs a task which it had just begun. */
 const awaitNoteMs = 3 * noteTimes.tellBegunAfterMs;
 
 export interface HoldersWordParts {
   readonly find: (run48: string) => DrivenRun | undefined;
-  /** Hands a stored result to its run. */
+  /** Passes a stored result to its run. */
   readonly deliver: (id: string, text: string) => void;
-  /** Asks for a look at all results. */
+  /** Requests a sweep of all results. */
   readonly sweepSoon: () => void;
 }
 
 export interface Unaccounted {
-  /** No note says that a worker has or had them. */
+  /** Attempts that no event reports as held by a worker, now or earlier. */
   readonly silent: readonly Outstanding[];
-  /** They wait for other tasks. */
+  /** Attempts that were replaced, and wait for the tasks of their replacement. */
   readonly replaced: readonly Outstanding[];
 }
 
-/**
- * Takes in what workers of pools say about the attempts that they have (`core/attempts/attempt-note.ts`). Their word
- * comes before anything that is inferred from queues or from silence. Other workers write no notes, so their results
- * always count.
- */
+/** Sits between the result store and the runs, and checks results against attempt events. */
 export class HoldersWord {
   readonly #ports: Pick<RunPorts, 'results' | 'log' | 'clock'>;
   readonly #parts: HoldersWordParts;
@@ -46,14 +45,14 @@ export class HoldersWord {
     this.#revoked = new RevokedMessages(ports, parts.find);
   }
 
-  /** Takes in the text of a result or of a note. */
+  /** Handles the text of a result or of an attempt event. */
   hear(id: string, text: string): void {
     if (isNoteText(text)) this.#inBackground(this.#hearNote(id, text));
     else if (isRevokedByAnybody(text)) this.#inBackground(this.#hearRevoked(id, text));
     else this.#parts.deliver(id, text);
   }
 
-  /** Acts on the notes about attempts without a result, and returns the attempts that no holder accounts for. */
+  /** Applies the events of attempts that have no result, and returns the attempts that no worker accounts for. */
   async unaccounted(silent: readonly Outstanding[]): Promise<Unaccounted> {
     if (silent.length === 0) return { silent, replaced: [] };
     const notes = await notesOf(
@@ -65,7 +64,7 @@ export class HoldersWord {
       const [note, fields] = [notes[index], decodeTaskId(id)];
       if (note === undefined || fields === undefined) return true;
       if (endsStep(note)) ending.push(this.#end(fields, note));
-      // Each start that is observed gives the task its full timeLimit again.
+      // A start is observed only once, because each one restarts the task's `timeLimit`.
       else if (goesOn(note) && slotStateAt(driver.run.view.state.slots, slot) !== 'Running')
         this.#observe(fields, note);
       return !endsStep(note) && !goesOn(note);
@@ -81,7 +80,7 @@ export class HoldersWord {
     else this.#observe(fields, note);
   }
 
-  /** A task may store a result by itself and then raise Ignore. So a note ends a step only if there is no result. */
+  /** A task may store a result by itself and then raise Ignore. So an event ends a step only if there is no result. */
   async #end(fields: TaskIdFields, note: AttemptNote): Promise<void> {
     const [result] = await this.#ports.results.glance([encodeTaskId({ ...fields, kind: 'Message' })]);
     const isRevocation = note.attempt === 'Stopped' && statusOf(result?.head ?? '') === 'REVOKED';
@@ -91,16 +90,19 @@ export class HoldersWord {
 
   async #hearRevoked(id: string, text: string, mayAwaitNote = true): Promise<void> {
     const [note] = await notesOf(this.#ports, [id]);
-    // Nobody repeats Replaced, so only the grace period of a cancel bounds the wait for its tasks.
+    // Nobody repeats a Replaced event, so only the grace period of a cancel limits the wait for its tasks.
     if (this.#isBeingStopped(id) ? goesOn(note) : note?.attempt === 'Begun') return;
-    // The message goes first: once its step has ended, no operator looks for it.
+    // Withdraw the message first: once its step has ended, no operator looks for it.
     const search = goesOn(note) ? undefined : this.#revoked.takeBack(id, text);
     const isTaken = search !== undefined && (await search).has(id);
     if (isTaken && mayAwaitNote && !endsStep(note)) this.#hearRevokedLater(id, text);
     else this.#parts.deliver(id, text);
   }
 
-  /** A revoke without `terminate` does not stop a task that runs, and in its first second no note says that it does. */
+  /**
+   * Rechecks a revoke after a delay. A revoke without `terminate` does not stop a running task, and in its first second
+   * no event reports that it runs.
+   */
   #hearRevokedLater(id: string, text: string): void {
     this.#ports.clock.after(awaitNoteMs, () => {
       const isDriven = this.#parts.find(decodeTaskId(id)?.run48 ?? '') !== undefined;
@@ -129,7 +131,10 @@ export class HoldersWord {
   }
 }
 
-/** Celery's workers store REVOKED for every id that they are told to revoke, also if another worker runs the task. */
+/**
+ * Whether this is a REVOKED result that names no worker. Celery's workers store one for every id that they are told to
+ * revoke, even if another worker runs the task.
+ */
 function isRevokedByAnybody(text: string): boolean {
   if (statusOf(text) !== 'REVOKED') return false;
   const stored = decodeResultMeta(text);

@@ -1,3 +1,5 @@
+// Reports a task whose message has vanished without a result to its run, as a lost attempt or as a failure that
+// explains the likely cause.
 import { unknownCause } from '#core/deaths/death-cause.ts';
 import type { Fate } from '#core/workflow/decide/missing-message.ts';
 import { engineFailure, type Failure } from '#core/workflow/state/failure.ts';
@@ -14,10 +16,10 @@ export interface MissingMessage {
   readonly partId?: string;
 }
 
-/** Tells the run that this attempt will never answer. */
+/** Notifies the run that this attempt will never produce a result. */
 export function reportMissingMessage({ outstanding, fate, nodename, partId }: MissingMessage): void {
   const { driver, step, member, attempt, id } = outstanding;
-  // A further round may have begun while the queues were searched. This attempt is not part of it.
+  // Another round may have begun while the queues were searched. This attempt is not part of it.
   if (taskIdOf(driver.run.identity, { step, member, attempt }) !== id) return;
   const failure = partId === undefined ? failureOf(fate, nodename) : failureOfPart(fate, partId);
   driver.observe({ step, member, attempt, seen: fate === 'Lost' ? 'Lost' : 'Failed', failure });

@@ -1,3 +1,5 @@
+// Finds task messages that are neither in a queue nor with a worker: their worker died before it stored a result, or
+// ended them without one, or somebody removed them. `Sweep` calls this so that a run does not wait forever.
 import { noteIdOf } from '#core/base/task-id.ts';
 import { CeleryMissingMessages } from './celery-missing-messages.ts';
 import { BrokerQuestions } from './broker-questions.ts';
@@ -10,9 +12,8 @@ import { StalledReplacements } from './stalled-replacements.ts';
 const missingForMs = 2_000;
 
 /**
- * Finds messages that are neither in a queue nor with a worker: their worker died before it stored a result, or ended
- * them without one, or someone removed them. Arpeggio's workers note in Redis which messages they hold. Celery's own
- * workers have to be asked.
+ * Arpeggio's workers record in Redis which messages they hold. Unmodified Celery workers must be queried, which
+ * `CeleryMissingMessages` does.
  */
 export class MissingMessages {
   readonly #ports: Pick<RunPorts, 'broker' | 'clock' | 'results'>;
@@ -28,7 +29,7 @@ export class MissingMessages {
     this.#replacements = new StalledReplacements(ports);
   }
 
-  /** Begins to listen for shutdown notices. Call it before the first task is sent to a queue with `isAsked`. */
+  /** Subscribes to workers' shutdown notices. Call it before the first task is published to a queue with `isAsked`. */
   listen(): void {
     this.#asked.listen();
   }
@@ -38,8 +39,9 @@ export class MissingMessages {
   }
 
   /**
-   * Returns the messages that were missing two seconds ago and still are, and those for which a worker noted that they
-   * leave no result. `replaced` are the steps that wait for their replacement. Throws what the broker and the result store throw.
+   * Returns the messages that were missing two seconds ago and still are, and those that a worker has marked as leaving
+   * no result. `replaced` are the steps that wait for their replacement. Throws what the broker and the result store
+   * throw.
    */
   async among(silent: readonly Outstanding[], replaced: readonly Outstanding[]): Promise<readonly MissingMessage[]> {
     const stalled = await this.#replacements.among(replaced);
@@ -56,7 +58,7 @@ export class MissingMessages {
     ];
   }
 
-  /** The messages for which one of Arpeggio's workers noted that they leave no result. */
+  /** The messages that one of Arpeggio's workers has marked as leaving no result. */
   async #noted(silent: readonly Outstanding[]): Promise<ReadonlySet<Outstanding>> {
     if (silent.length === 0) return new Set();
     const notes = await this.#ports.results.glance(silent.map(({ id }) => noteIdOf(id) ?? id));
@@ -96,8 +98,8 @@ function byWatchedQueue(silent: readonly Outstanding[]): ReadonlyMap<string, rea
 }
 
 /**
- * True when nobody can tell whether the message still exists: it went to a queue of another connection, or has no route
- * today.
+ * True if it cannot be determined whether the message still exists: it went to a queue of another connection, or no
+ * longer has a route.
  */
 function isUnjudged({ driver, slot }: Outstanding): boolean {
   const route = driver.run.routeOf(slot);

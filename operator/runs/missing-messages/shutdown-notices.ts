@@ -1,19 +1,21 @@
+// Tracks which Celery workers have announced their shutdown. Such a worker still finishes its tasks but no longer
+// replies to remote control, so its tasks must not be taken for lost.
 import type { RunPorts } from '../ports/run-ports.ts';
 
-/** How long a worker may take to finish its tasks after its shutdown notice. It answers nothing during that time. */
+/** How long a worker may take to finish its tasks after its shutdown notice. It replies to nothing during that time. */
 export const leavingMs = 600_000;
 /**
- * The first task may be sent while the subscription is still being made. The case that a worker takes that task and
- * shuts down within this time is ignored.
+ * The first task may be published while the subscription is still being set up. The case that a worker takes that task
+ * and shuts down within this time is ignored.
  */
 const beginningMs = 1_000;
 /**
- * A time that one operator computed from ticks may differ from the same time by another operator's clock, but by less
- * than this.
+ * A time that one operator computed from ticks differs from the same time on another operator's clock by less than
+ * this.
  */
 const reckoningMs = 100;
 
-/** Knows which of Celery's workers sent a shutdown notice, and since when every notice is certainly heard. */
+/** The received shutdown notices, and the time since which none can have been missed. */
 export class ShutdownNotices {
   readonly #ports: Pick<RunPorts, 'broker' | 'clock'>;
   readonly #leftAtMs = new Map<string, number>();
@@ -24,11 +26,12 @@ export class ShutdownNotices {
     this.#ports = ports;
   }
 
-  /** Begins to listen with the first call. Make it before the first task is sent to a queue with `isAsked`. */
+  /** Subscribes on the first call. Call it before the first task is published to a queue with `isAsked`. */
   listen(): void {
     if (this.#stop !== undefined) return;
     const { broker, clock } = this.#ports;
-    // Earlier tasks were sent by another operator. Workers that took them may have shut down before this one listened.
+    // Earlier tasks were published by another operator. Workers that took them may have shut down before this one
+    // subscribed.
     const calledAtMs = clock.nowMs();
     this.#stop = broker.hearShutdowns({
       left: (nodename) => this.#leftAtMs.set(nodename, clock.nowMs()),
@@ -53,8 +56,8 @@ export class ShutdownNotices {
   }
 
   /**
-   * Workers that shut down before this time may have done so unheard, and may still be finishing their tasks. Undefined
-   * once their time is over, or when notices cannot be heard.
+   * Workers may have shut down unnoticed before this time, and may still be finishing their tasks. Undefined once their
+   * grace period is over, or when notices cannot be received.
    */
   unheardUntilMs(): number | undefined {
     const since = this.#heardSinceMs;
@@ -62,8 +65,8 @@ export class ShutdownNotices {
   }
 
   /**
-   * Forgets the notice of a worker that answered a question asked after it. A worker that shuts down answers nothing,
-   * so this is a new process with the same name.
+   * Forgets the notice of a worker that replied to a later query. A worker that is shutting down replies to nothing, so
+   * this is a new process with the same name.
    */
   answered(nodename: string, askedAtMs: number): void {
     if ((this.#leftAtMs.get(nodename) ?? Infinity) < askedAtMs) this.#leftAtMs.delete(nodename);

@@ -1,10 +1,12 @@
+// Detects lost tasks in a replacement. A task that calls Celery's `self.replace()` leaves its step waiting for other
+// tasks, the parts; if one of those vanishes, the step would wait forever.
 import { decodeOpenParts } from '#core/attempts/open-parts.ts';
 import { mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import type { MissingMessage } from './missing-message.ts';
 
-/** A worker changes the open parts every three seconds while it runs one of them. */
+/** A worker updates the record of open parts every three seconds while it runs one of them. */
 const stalledAfterMs = 10_000;
 
 /** A replacement whose open parts have not changed for a while. */
@@ -12,7 +14,7 @@ export interface Stalled {
   readonly step: Outstanding;
   /** The parts without a SUCCESS, and the step itself, whose id the parts have in the schedule. */
   readonly sought: readonly Outstanding[];
-  /** A part that should have told of its end, and has not succeeded. */
+  /** A part that should have reported its end, and has not succeeded. */
   readonly awaited: Outstanding;
   readonly hasFailed: boolean;
 }
@@ -22,7 +24,7 @@ interface Look {
   readonly sinceMs: number;
 }
 
-/** Finds the steps that may wait in vain for the tasks that replaced them. */
+/** Finds the steps whose replacement has stopped making progress. */
 export class StalledReplacements {
   readonly #ports: Pick<RunPorts, 'clock' | 'results'>;
   #looks = new Map<string, Look>();
@@ -31,7 +33,9 @@ export class StalledReplacements {
     this.#ports = ports;
   }
 
-  /** Takes all steps that are replaced at present. Throws what the result store throws. */
+  /**
+   * Returns the stalled replacements. Pass all steps that are currently replaced. Throws what the result store throws.
+   */
   async among(replaced: readonly Outstanding[]): Promise<readonly Stalled[]> {
     const [before, nowMs] = [this.#looks, this.#ports.clock.nowMs()];
     const read = await this.#read(replaced);

@@ -1,3 +1,5 @@
+// The safety net behind result notifications: polls the result store for all attempts in flight, delivers the results
+// whose notification was missed, and then searches for lost messages.
 import { errorText } from '#core/base/error-text.ts';
 import { mayHaveEnded, resultBytesOf, saysEnded, statusOf } from '#core/celery/result-meta.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
@@ -17,10 +19,14 @@ import { reportMissingMessage } from './missing-message.ts';
 
 const keysPerCall = 500;
 /**
- * A regular sweep leaves out attempts whose state changed less than this long ago: their results are usually announced.
+ * A regular sweep skips attempts whose state changed less than this long ago, because their results are usually
+ * announced.
  */
 const patienceTicks = 200;
-/** How long a sweep waits for runs to decide on what they heard. If there is no room by then, the sweep ends. */
+/**
+ * How long a sweep waits for runs to process their observations. If the inbox budget is still full by then, the sweep
+ * ends.
+ */
 const patienceMs = 5_000;
 
 interface Ready {
@@ -36,13 +42,13 @@ interface Unended {
 
 export interface SweepParts {
   readonly drivers: () => Iterable<RunDriver>;
-  /** Hears each result that was found, and knows what workers say about attempts without one. */
+  /** Receives each result that is found, and knows what workers report about attempts without one. */
   readonly holders: HoldersWord;
-  /** While it is full the sweep waits, and further results stay in the store. */
+  /** While this budget is full, the sweep waits and further results stay in the store. */
   readonly room: InboxRoom;
 }
 
-/** Finds what was not announced: results that were stored unheard, and missing messages. */
+/** The sweep of one engine. */
 export class Sweep {
   readonly #ports: RunPorts;
   readonly #drivers: () => Iterable<RunDriver>;
@@ -61,7 +67,7 @@ export class Sweep {
     this.#missingMessages = new MissingMessages(ports);
   }
 
-  /** Wraps a router. Its first route with `isAsked` begins the listening for shutdown notices. */
+  /** Wraps a router, so that its first route with `isAsked` starts the subscription to workers' shutdown notices. */
   listening(router: Router): Router {
     return tellingAsked(router, () => this.#missingMessages.listen());
   }
@@ -72,16 +78,16 @@ export class Sweep {
   }
 
   /**
-   * Whether a stored text of this length may be fetched. Beside the result it contains other fields, such as the ids of
-   * children.
+   * Whether a stored text of this length may be fetched. Besides the result it contains other fields, such as the ids
+   * of children.
    */
   mayFetch(bytes: number, resultBytes = this.#ports.payloadLimits.resultBytes): boolean {
     return bytes <= resultBytes + limits.besideResultBytes;
   }
 
   /**
-   * Runs one sweep at a time. `everything`: also looks up attempts that were published just now, but does not look for
-   * missing messages. Such a call during another sweep is followed by one more sweep.
+   * Runs one sweep at a time. With `everything`, it also checks attempts that were just published, but does not search
+   * for missing messages. Such a call during another sweep is followed by one more sweep.
    */
   async run({ everything }: { readonly everything: boolean }): Promise<void> {
     if (this.#isRunning) {
@@ -92,7 +98,8 @@ export class Sweep {
     try {
       await this.#once(everything);
     } catch (error) {
-      // When a namespace moves, its connection is closed under a sweep, and the next operator looks.
+      // When a namespace moves to another operator, its connection is closed during the sweep. That operator sweeps
+      // again.
       if (!this.#isClosed)
         this.#ports.log.warn({ error: errorText(error) }, 'could not look for results; trying again');
     } finally {
@@ -112,7 +119,8 @@ export class Sweep {
       replaced.push(...found.replaced);
     }
     if (everything) return;
-    // Result and note are read last, because a worker may have stored them while the queues were searched.
+    // Results and attempt events are read again after the search, because a worker may have stored them in the
+    // meantime.
     const missing = await this.#missingMessages.among(silent, replaced);
     if (missing.length === 0) return;
     const still = await this.#unexplained(missing.map((each) => each.outstanding));
@@ -121,16 +129,16 @@ export class Sweep {
       if ((each.partId === undefined ? stillSilent : stillReplaced).has(each.outstanding)) reportMissingMessage(each);
   }
 
-  /** The attempts that have no result, and of which no worker says that it has or had them. */
+  /** The attempts that have no result, and that no worker reports as held, now or earlier. */
   async #unexplained(batch: readonly Outstanding[]): Promise<Unaccounted> {
     const { silent, retried } = await this.#look(batch);
     const unaccounted = await this.#holders.unaccounted(silent);
-    // RETRY also stands during the next run of a task, but then its holder says so.
+    // The stored state is also RETRY while the task runs again, but then its worker reports that.
     for (const each of unaccounted.silent) if (retried.has(each)) noteRetry(each);
     return unaccounted;
   }
 
-  /** Hands on the results of attempts that ended, and returns the attempts that did not. */
+  /** Delivers the results of attempts that have ended, and returns the other attempts. */
   async #look(batch: readonly Outstanding[]): Promise<Unended> {
     const glances = await this.#ports.results.glance(batch.map(({ id }) => id));
     const ready: Ready[] = [];
@@ -154,21 +162,21 @@ export class Sweep {
     return { silent, retried };
   }
 
-  /** A result that is longer than a run may keep is not fetched. The run is only told its length. */
+  /** A result that is larger than a run may retain is not fetched. The run only gets its length. */
   #isTooLarge({ driver, step, member, attempt, id }: Outstanding, { bytes, head, tail }: ResultGlance): boolean {
     const most = resultLimitOf(driver.run.plan, step, this.#ports.payloadLimits);
     if (bytes <= most) return false;
     const resultBytes = resultBytesOf(bytes, head, tail ?? '') ?? (this.mayFetch(bytes, most) ? undefined : bytes);
     if (resultBytes === undefined || resultBytes <= most) return false;
-    // A further round may have begun in the meantime. This attempt is not part of it.
+    // Another round may have begun in the meantime. This attempt is not part of it.
     if (taskIdOf(driver.run.identity, { step, member, attempt }) !== id) return true;
     driver.observe({ step, member, attempt, seen: 'TooLarge', bytes: resultBytes });
     return true;
   }
 
   /**
-   * Waits until there is room. Runs that make no progress give up their observations first. Throws when the other runs
-   * made no room in time.
+   * Waits until the inbox budget is no longer full. Halted runs discard their observations first. Throws if the other
+   * runs free nothing in time.
    */
   async #makeRoom(): Promise<void> {
     if (this.#room.isFull)
@@ -186,7 +194,10 @@ export class Sweep {
   }
 }
 
-/** A task whose retry went unheard would count as queued or running, and keep its place in the window, for its whole countdown. */
+/**
+ * Reports a retry whose notification was missed. The task would otherwise count as queued or running, and against the
+ * backpressure limit, for its whole countdown.
+ */
 function noteRetry({ driver, step, member, attempt, id, slot }: Outstanding): void {
   const { identity, view } = driver.run;
   const state = slotStateAt(view.state.slots, slot);
@@ -194,7 +205,7 @@ function noteRetry({ driver, step, member, attempt, id, slot }: Outstanding): vo
     driver.observe({ step, member, attempt, seen: 'Retrying' });
 }
 
-/** A run is read when its batch is due, so that thousands of runs do not keep the thread in one go. */
+/** Reads runs lazily, one batch at a time, so that thousands of runs do not block the event loop. */
 function* batchesOf(drivers: readonly RunDriver[], everything: boolean): Generator<readonly Outstanding[]> {
   let batch: Outstanding[] = [];
   for (const driver of drivers) {

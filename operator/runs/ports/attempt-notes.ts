@@ -2,7 +2,10 @@ import { decodeNote, type AttemptNote } from '#core/attempts/attempt-note.ts';
 import { recordIdOf } from '#core/base/task-id.ts';
 import type { RunPorts } from './run-ports.ts';
 
-/** The latest notes of workers about the tasks with these ids, in their order. Throws what the result store throws. */
+/**
+ * Reads the latest attempt event (a worker's report that a task began or ended) for each of these task ids, in the same
+ * order. Throws what the result store throws.
+ */
 export async function notesOf(
   { results }: Pick<RunPorts, 'results'>,
   ids: readonly string[],

@@ -1,3 +1,4 @@
+// Decides whether a run must hold back all its messages, for example because its Workflow is suspended.
 import type { RunIdentity } from '#core/workflow/publish/message.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import type { RunSettings } from './run-settings.ts';
@@ -6,13 +7,13 @@ interface PausableRun {
   readonly settings: RunSettings;
   readonly view: RunView;
   readonly identity: RunIdentity;
-  /** The latest round whose messages may be sent. */
+  /** The latest round whose messages may be published. */
   readonly releasedRound: number;
 }
 
 /**
- * True while no message of the run is sent, not even one that waits in the outbox: the run is suspended, or its round
- * is not noted in the status yet. A cancel overrides `suspend`.
+ * True while no message of the run may be published, not even one in the outbox: the run is suspended, or the status
+ * does not name its round yet. A cancel overrides `suspend`.
  */
 export function isPaused({ settings, view, identity, releasedRound }: PausableRun): boolean {
   return (settings.suspended && view.state.cancelled === '') || identity.round > releasedRound;

@@ -1,3 +1,5 @@
+// The engine's view of task routing. A `Router`, which a controller supplies, maps a task to a `Route`: its queue and
+// broker, and the properties of that queue that affect how the message is built and monitored.
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { RetryPolicy } from '#core/canvas/element.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
@@ -13,33 +15,34 @@ export interface Route {
   /** The name of the TaskQueue. Absent in runs of the command line, which have none. */
   readonly taskQueue?: string;
   /**
-   * An unmodified Celery worker may take from the queue, so errbacks travel in a carrier (`core/celery/carrier.ts`).
+   * Whether an unmodified Celery worker may consume from the queue, so that errbacks must travel in a carrier
+   * (`core/celery/carrier.ts`).
    */
   readonly carriesErrbacks: boolean;
   /**
-   * Set when Redis alone shows whether a message is missing: every worker of the queue is one of Arpeggio's, which
-   * acknowledge late and note in Redis which messages they hold, and the broker is that of the run's own connection.
+   * Set when Redis alone shows whether a message is missing: all workers of the queue are Arpeggio's, which acknowledge
+   * late and record in Redis which messages they hold, and the broker belongs to the run's own connection.
    */
   readonly isWatched: boolean;
   /**
-   * Set when workers have to be asked whether a message is missing: some may be Celery's own, and the broker is that of
-   * the run's own connection.
+   * Set when workers must be queried to find out whether a message is missing: some may be unmodified Celery workers,
+   * and the broker belongs to the run's own connection.
    */
   readonly isAsked: boolean;
   /** The connection whose broker has the queue. */
   readonly broker: string;
   /**
-   * `Store`: the run's store reaches that broker, and sends the message in the step that records it. `Outbox`: the
-   * operator sends it.
+   * `Store`: the run's store can reach the broker, and publishes the message atomically with recording it. `Outbox`:
+   * the operator publishes it from the run's outbox.
    */
   readonly sentBy: Dispatch['by'];
-  /** The priority with which the broker serves a task that names none. Default: the most urgent, as on Redis. */
+  /** The priority of a task that names none. Default: the most urgent, as on Redis. */
   readonly usualPriority?: number;
-  /** For tasks without a policy of their own. */
+  /** The retry policy for tasks that have none of their own. */
   readonly retry?: RetryPolicy;
   /** Set when the queue's workers also store results in their app's own store, and the broker is that of the run. */
   readonly hasOwnResults?: true;
-  /** Workers take nothing from the queue. */
+  /** The queue is paused: workers take nothing from it. */
   readonly isPaused?: true;
   /** The queue has `perKey` or `unique`. */
   readonly hasKeyRules?: true;
@@ -54,8 +57,8 @@ export interface NoRoute {
 }
 
 /**
- * Finds the route of a task among the queues of this moment. It is asked again at each publish, so a changed TaskQueue
- * counts at once.
+ * Finds the route of a task among the current queues. It is called again for each publish, so a changed TaskQueue takes
+ * effect at once.
  */
 export type Router = (task: string, queue: string | undefined) => Route | NoRoute;
 
@@ -63,7 +66,7 @@ export function isRoute(found: Route | NoRoute): found is Route {
   return 'queue' in found;
 }
 
-/** Wraps a router: `tell` is called for each route with `isAsked`. */
+/** Wraps a router, so that `onAskedRoute` is called for each route with `isAsked`. */
 export function tellingAsked(router: Router, tell: () => void): Router {
   return (task, queue) => {
     const found = router(task, queue);
@@ -73,13 +76,13 @@ export function tellingAsked(router: Router, tell: () => void): Router {
 }
 
 /**
- * The TaskQueue that an attempt asks for. Retries may ask for another one than the first attempt (`retry.escalateTo`).
+ * The TaskQueue that an attempt requests. Retries may request another one than the first attempt (`retry.escalateTo`).
  */
 function askedQueue(step: TaskStep, { attempt, lost }: Pick<Slot, 'attempt' | 'lost'>): string | undefined {
   return isEscalated(step, attempt - lost) ? step.retry?.escalateTo : step.queue;
 }
 
-/** The routes found during one turn. Each is looked up only once. */
+/** Memoizes routes for the duration of one pass. */
 export class RoutesOfTurn {
   readonly #router: Router;
   readonly #known = new Map<string, Route | NoRoute>();
@@ -96,7 +99,7 @@ export class RoutesOfTurn {
     return found;
   }
 
-  /** When the task is tried again after this attempt, if its queue says so. */
+  /** The queue's retry policy for this attempt, if it has one. */
   readonly retryOf: QueueRetry = (step, slot) => {
     const found = this.find(step, slot);
     return isRoute(found) ? found.retry : undefined;

@@ -1,9 +1,11 @@
+// Classifies an exception from driving a run as an unreachable server or as a bug in the operator, for the Workflow's
+// conditions.
 import { errorText } from '#core/base/error-text.ts';
 import type { Verdict } from '#core/workflow/status/verdict.ts';
 
-/** Why a run makes no progress for now. The operator tries again by itself. */
+/** Why a run makes no progress for now. The operator retries by itself. */
 export interface RunError extends Pick<Verdict, 'message'> {
-  /** `ConnectionNotReady`: the store or broker does not answer. `OperatorError`: the operator itself is at fault. */
+  /** `ConnectionNotReady`: the store or broker does not respond. `OperatorError`: the operator itself is at fault. */
   readonly reason: Extract<Verdict['reason'], 'ConnectionNotReady' | 'OperatorError'>;
 }
 

@@ -1,3 +1,5 @@
+// The interfaces through which the run engine reaches the outside: run store, result store, cache, broker, clock and
+// log. The operator passes Redis-backed ones; `arpeggio run` and the tests pass in-memory ones.
 import type { CacheBounds } from '#core/cache/cache-entry.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
@@ -9,7 +11,7 @@ import type { CacheStore } from '#io/cache/cache-store.ts';
 import type { RevokedIds } from '../given-ids/revoked-ids.ts';
 import type { RunsMemory } from '../memory/runs-memory.ts';
 
-/** The time and timers of the engine. Tests control them by hand. */
+/** The engine's clock and timers. Tests control them manually. */
 export interface Clock {
   /** Milliseconds since 1970. */
   nowMs(): number;
@@ -24,7 +26,7 @@ export interface RunLog {
   warn(fields: object, message: string): void;
 }
 
-/** The part of its runs' broker that the engine uses. */
+/** The part of the broker that the engine uses. */
 export type RunBroker = Pick<
   OperatorBroker,
   'find' | 'withdraw' | 'revoke' | 'ask' | 'hearShutdowns' | 'publish' | 'setAside'
@@ -32,19 +34,21 @@ export type RunBroker = Pick<
 
 export interface RunsCache {
   readonly store: CacheStore;
-  /** Those of the store. Default: the usual ones. */
+  /** The size limits of the store. Default: the default limits. */
   readonly bounds?: CacheBounds | undefined;
-  /** Whether the large value at this URL can be read, as far as the operator can tell. Throws if the store is away. */
+  /**
+   * Whether the large value at this URL can be read, as far as the operator knows. Throws if the store is unreachable.
+   */
   readonly hasValue: (url: string) => Promise<boolean>;
   /** Default: no task has an image. */
   readonly images?: TaskImages | undefined;
 }
 
-/** The images behind TaskQueues, by the names of these. */
+/** Looks up the container images that serve a TaskQueue, by the TaskQueue's name. */
 export interface TaskImages {
-  /** Those that its pools ask for. */
+  /** The images that the queue's pools specify. */
   wanted(taskQueue: string | undefined): readonly string[];
-  /** Those that may have run a task which has just ended, on this worker if that is known. */
+  /** The images that may have run a task which has just ended, narrowed to its worker if that is known. */
   possible(taskQueue: string | undefined, worker: string | undefined): readonly string[];
 }
 
@@ -55,7 +59,7 @@ export interface RunPorts {
   readonly broker: RunBroker;
   readonly clock: Clock;
   readonly log: RunLog;
-  /** Makes a delivery tag, unique for each publication. */
+  /** Generates a delivery tag that is unique for each publication. */
   readonly newTag: () => string;
   /**
    * The capacity of a queue, by its name on the wire: how many tasks its live workers can run at once. Undefined while
@@ -64,27 +68,27 @@ export interface RunPorts {
   readonly capacityOf: (queue: string) => number | undefined;
   readonly payloadLimits: PayloadLimits;
   /**
-   * Time between two sweeps, which find what was not announced. Default 5,000. A store that loses no announcements can
-   * do with a longer time.
+   * The interval between sweeps, which find results whose notification was lost. Default: 5,000. A store that loses no
+   * notifications can use a longer one.
    */
   readonly sweepEveryMs?: number;
   /**
-   * About how many characters of results the runs of this home may have heard and not decided on yet. Default
-   * `limits.seenBytes`.
+   * Approximate limit on the characters of results that this engine's runs have received and not processed yet.
+   * Default: `limits.seenBytes`.
    */
   readonly seenBytes?: number;
-  /** Bounds the memory that runs use in this operator. Default: unbounded. */
+  /** Limits the memory that runs use in this operator. Default: unlimited. */
   readonly memory?: RunsMemory;
   /**
-   * True while this operator is certain that it is still the leader. Only then may it take back a shard that another
-   * operator took. Two operators that lead at once would take it from each other without end, and both would send the
-   * messages that the store keeps for other brokers.
+   * True while this operator is certain that it is still the leader. Only then may it retake a shard from another
+   * operator. Otherwise two operators that lead at once would take it from each other forever, and both would publish
+   * the messages of its outboxes.
    */
   readonly isLeading: () => boolean;
-  /** What Celery clients have revoked. Default: nobody listens to them. */
+  /** The ids that Celery clients have revoked. Default: revokes are ignored. */
   readonly revoked?: RevokedIds;
-  /** Default: nobody observes the runs. */
+  /** Default: no metrics are recorded. */
   readonly telemetry?: Telemetry;
-  /** Default: nobody collects traces, and messages name none. */
+  /** Default: no traces are recorded, and messages carry no trace headers. */
   readonly tracing?: Tracing;
 }

@@ -1,3 +1,4 @@
+// Resolves the route (queue and broker) of the task in any slot of one run.
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
@@ -5,7 +6,7 @@ import { readSlot, type Slot } from '#core/workflow/state/slots.ts';
 import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { isRoute, RoutesOfTurn, type Route, type Router } from './route.ts';
 
-/** The routes of one run's tasks, by today's queues. */
+/** Routes follow the current TaskQueues, so they may differ from those at the time of publishing. */
 export class RunRoutes {
   readonly #router: Router;
 
@@ -13,7 +14,7 @@ export class RunRoutes {
     this.#router = router;
   }
 
-  /** Returns a cache for one turn, in which each route is looked up once. */
+  /** Returns a cache for one pass, in which each route is looked up once. */
   ofTurn(): RoutesOfTurn {
     return new RoutesOfTurn(this.#router);
   }
@@ -31,8 +32,8 @@ export class RunRoutes {
   }
 
   /**
-   * The route of an attempt that a decision ended. It is found by the slot's earlier bytes, because the slot may
-   * already stand for the next attempt, which may go to another queue.
+   * The route of an attempt that a decision ended. It is found from the slot's previous bytes, because the slot may
+   * already hold the next attempt, which may go to another queue.
    */
   findLanded(plan: Plan, { state, before }: Decision, slot: number, routes: RoutesOfTurn): Route | undefined {
     const bytes = before.get(slot);

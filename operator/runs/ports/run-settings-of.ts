@@ -4,7 +4,7 @@ import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import type { RunFacts } from '#core/workflow/decide/judge-conditions.ts';
 import type { RunSettings } from './run-settings.ts';
 
-/** The settings of a run, from a Workflow's parsed spec. */
+/** Extracts the engine's settings for a run (suspend, cancel, deadline, retries) from a Workflow's parsed spec. */
 export function runSettingsOf({ metadata }: { readonly metadata: RunFacts }, spec: WorkflowSpec): RunSettings {
   const { suspend, cancel, deadline, maxParallel, retryFailed } = spec;
   return {

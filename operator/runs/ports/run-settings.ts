@@ -2,29 +2,31 @@ import type { TraceHeaders } from '#core/telemetry/trace.ts';
 import type { RunFacts } from '#core/workflow/decide/judge-conditions.ts';
 
 /**
- * What a Workflow asks of its run, apart from the canvas. All but `run`, `maxParallel`, `noCache`, `team`, `trace` and `origin` may change
- * while the run lives.
+ * The settings that a Workflow gives its run, apart from the canvas. All except `run`, `maxParallel`, `noCache`,
+ * `team`, `trace` and `origin` may change while the run is live.
  */
 export interface RunSettings {
-  /** No task is sent. Tasks that were sent before go on. */
+  /** No task is published. Tasks that were published earlier continue. */
   readonly suspended: boolean;
   readonly cancel: boolean;
   /** Counted from the beginning of the run. */
   readonly deadlineMs?: number | undefined;
-  /** The most tasks of the canvas that may be in flight at a time. Handlers do not count. */
+  /** Maximum number of the canvas's tasks in flight at a time. Handlers do not count. */
   readonly maxParallel?: number | undefined;
   /** Each time this number is raised, the failed tasks run again in a new round, once the run has ended. */
   readonly retryFailed: number;
-  /** Such a round also takes the allowed failures within maps, and all after them. Default false. */
+  /**
+   * Whether such a round also retries the tolerated failures within maps, and everything after them. Default: false.
+   */
   readonly retryItems?: boolean;
-  /** Tasks with `cache` run in any case. Default false. */
+  /** Whether tasks with `cache` run even if their result is cached. Default: false. */
   readonly noCache?: boolean;
   readonly run: RunFacts;
-  /** Who shares one part of each queue (`teamLabel`). Default: those that name nobody share one, too. */
+  /** The team (`teamLabel`) whose runs share one fair part of each queue. Runs without a team share one part too. */
   readonly team?: string;
-  /** The headers of whoever asked for the run. Default: the run has a trace of its own. */
+  /** The trace headers of whoever requested the run. Default: the run starts its own trace. */
   readonly trace?: TraceHeaders;
-  /** The CronWorkflow and the WorkflowTemplate from which it was made. */
+  /** The CronWorkflow and the WorkflowTemplate from which the run was created. */
   readonly origin?: { readonly schedule?: string | undefined; readonly template?: string | undefined };
 }
 

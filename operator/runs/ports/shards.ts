@@ -1,12 +1,12 @@
+// Holds this operator's fencing tokens, one for each of the 256 shards into which the runs of a Redis are divided. The
+// store refuses a write with an outdated token, so two operators that both lead do no harm, however wrong their clocks
+// are.
 import type { RunStore } from '#io/runs/run-store.ts';
 
 /** Number of shards among which the runs of a home are divided. It never changes. */
 export const shardCount = 256;
 
-/**
- * The fencing tokens of this operator, one for each shard. The store refuses a change whose token is lower than another
- * operator's. So two operators that both lead do no harm, however wrong their clocks are.
- */
+/** Acquires shards, and remembers their fencing tokens. */
 export class Shards {
   readonly #store: RunStore;
   readonly #fences = new Map<number, number>();

@@ -1,19 +1,18 @@
+// Estimates the clock of the Redis that stores the runs, from round trips to its server. All operators use that clock,
+// so they agree on what is due even if their own clocks differ.
 import type { RunStore } from '#io/runs/run-store.ts';
 import type { Clock } from './run-ports.ts';
 
-/** An estimate that may be wrong by more than this is worth another question. */
+/** An estimate with more uncertainty than this is worth another query. */
 const EXACT_ENOUGH_MS = 20;
-/** A server that is far away never answers faster. */
+/** Limits the initial queries, because a distant server never responds faster. */
 const MOST_FIRST_ANSWERS = 3;
 
-/**
- * Estimates the clock of a home's Redis. All operators use that clock, so they agree on what is due although their own
- * clocks differ.
- */
+/** Tracks a lower and an upper bound on the offset between the server's clock and the local one. */
 export class StoreClock {
   readonly #store: Pick<RunStore, 'nowMs'>;
   readonly #clock: Clock;
-  /** By how much the server's clock is ahead of ours, at least and at most. */
+  /** The minimum and maximum by which the server's clock is ahead of the local one. */
   #ahead: readonly [leastMs: number, mostMs: number] | undefined;
   #answers = 0;
 
@@ -23,9 +22,9 @@ export class StoreClock {
   }
 
   /**
-   * Asks the server for its time, and again at once if the first answers were slow. The moments from which `waitLimit`,
-   * `expires` and `timeLimit` count are stored by `nowMs`. If it were seconds behind, these limits would end so much too
-   * early as soon as any operator knows the time better. Throws `RunStoreUnavailable`.
+   * Queries the server's time, and repeats at once if the first replies were slow. The start times of `waitLimit`,
+   * `expires` and `timeLimit` are stored from `nowMs`. If that were seconds behind, these limits would expire that much
+   * too early as soon as any operator had a better estimate. Throws `RunStoreUnavailable`.
    */
   async measure(): Promise<void> {
     let doubtMs: number;
@@ -34,9 +33,9 @@ export class StoreClock {
   }
 
   /**
-   * The server read its clock at some moment between our question and its answer, which bounds the difference from both
-   * sides. Earlier bounds stay as far as they lie within the new ones, so a slow answer does not make the estimate
-   * worse. Returns how far apart the bounds are now.
+   * The server read its clock at some moment between the request and the reply, which bounds the offset from both
+   * sides. Earlier bounds are kept as far as they lie within the new ones, so a slow reply does not worsen the
+   * estimate. Returns how far apart the bounds are now.
    */
   async #ask(): Promise<number> {
     const askedAtMs = this.#clock.nowMs();

@@ -1,11 +1,10 @@
+// Writes failures that the engine detected itself, such as a lost worker, to Celery's result store. The messages that
+// bring errbacks to Celery workers (`core/celery/carrier.ts`) read the failure from there.
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { StoredFailure } from '#core/workflow/publish/message.ts';
 import type { RunPorts } from './run-ports.ts';
 
-/**
- * Stores failures that no worker stored, because carriers read them from the result store (`core/celery/carrier.ts`).
- * Repeats are harmless.
- */
+/** Stores each failure as a FAILURE result under its task id. Idempotent. */
 export async function storeFailures(
   failures: readonly StoredFailure[],
   { results, clock }: Pick<RunPorts, 'results' | 'clock'>,

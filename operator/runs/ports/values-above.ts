@@ -1,12 +1,12 @@
+// Decides the size above which a task's result goes to the value store (an object store or a volume) instead of Redis.
 import type { TaskStep } from '#core/canvas/plan.ts';
 import { finalTasks, tasksReadHere } from '#core/canvas/read-values.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import type { Route } from './route.ts';
 
 /**
- * The size above which the result of a task goes to the value store. Results that the operator has to read itself never
- * do. A Celery client cannot follow a reference, so the final result of its canvas goes there only if Redis has no room
- * for it.
+ * Undefined if the result never goes there, for example because the operator must read it. A Celery client cannot
+ * follow a reference, so the final result of its canvas goes there only if it exceeds the limits for Redis.
  */
 export function valuesAboveOf(
   { plan, payloadLimits }: RunView,

@@ -1,3 +1,5 @@
+// The first step of starting or resuming a run: creates its state in Redis, or loads it if it exists, under this
+// operator's fencing token.
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import { planVersion } from '#core/canvas/plan.ts';
 import type { BeginAnswer } from '#io/runs/run-store.ts';
@@ -9,15 +11,14 @@ import type { Shards } from '../ports/shards.ts';
 export type FoundRun = Extract<BeginAnswer, { ok: true }>;
 
 /**
- * How often one call takes a shard at most. Two operators that both believe they lead must not take it from each other
- * without end.
+ * Maximum number of times that one call takes a shard. Two operators that both believe they lead must not take it from
+ * each other forever.
  */
 export const mostTakings = 3;
 
 /**
- * Creates the run in its home or finds it there. Returns undefined when the run must exist and does not. If another
- * operator took the shard, this one takes it back while it leads. Throws `RunStoreUnavailable`, and `NotBegun` when
- * another operator leads.
+ * Returns undefined when the run must exist and does not. If another operator took the shard, this one retakes it while
+ * it leads. Throws `RunStoreUnavailable`, and `NotBegun` when another operator leads.
  */
 export async function foundRun(
   order: { readonly uid: string; readonly digest: string; readonly mustExist: boolean },

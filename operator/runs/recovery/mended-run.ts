@@ -1,3 +1,5 @@
+// When the engine resumes a run, checks whether Redis has lost any of its state, and writes back what can be rebuilt
+// from the operator's memory or the Workflow's status.
 import { run48Of } from '#core/base/task-id.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import type { FoundRun } from './found-run.ts';
@@ -8,7 +10,7 @@ import type { RunPorts } from '../ports/run-ports.ts';
 import type { Shards } from '../ports/shards.ts';
 import { writeBack, type Losses } from './write-back.ts';
 
-/** A run as the store has it after recovery, and what the recovery cost. */
+/** A run as the store has it after recovery, and what was lost. */
 export interface MendedRun extends FoundRun {
   readonly losses?: Losses;
 }
@@ -19,8 +21,8 @@ export interface MendingPorts extends Pick<RunPorts, 'store' | 'log' | 'isLeadin
 }
 
 /**
- * Writes back what the store lost of a run, if anything, and returns the run as it then stands. Returns undefined when
- * too little is known for that. Throws `RunStoreUnavailable`, and `NotBegun` when another operator has the run's shard.
+ * Returns the run as it is stored afterwards, or undefined when too little is known to repair it. Throws
+ * `RunStoreUnavailable`, and `NotBegun` when another operator has the run's shard.
  */
 export async function mendedRun(
   known: KnownRun,

@@ -1,3 +1,5 @@
+// Decides whether Redis has lost state of a run, and how to rebuild it. It compares what is stored with two other
+// sources: the checkpoint in the Workflow's status, and what an earlier engine had in memory. It does no IO.
 import { planVersion, type Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { Checkpoint } from '#core/workflow/recovery/checkpoint.ts';
@@ -11,7 +13,7 @@ export interface ShownRun {
   readonly run48: string;
   readonly rev: number;
   readonly round: number;
-  /** Tasks that were in flight. */
+  /** The number of tasks that were in flight. */
   readonly running: number;
   readonly checkpoint: Checkpoint | undefined;
 }
@@ -20,7 +22,7 @@ export interface ShownRun {
 export interface RememberedRun {
   readonly key: RunKey;
   readonly stored: StoredRun;
-  /** False if it was taken up from a status that may have been out of date, and has not gone on since. */
+  /** False if the run was resumed from a possibly stale status, and has not continued since. */
   readonly wasReleased?: boolean;
 }
 
@@ -34,14 +36,13 @@ export interface KnownRun {
 }
 
 /**
- * `Whole`: nothing that is needed was lost. `Lost`: too much was lost to go on. Otherwise: the run as it is to be
- * written back.
+ * `Whole`: nothing that is needed was lost. `Lost`: too much was lost to continue. Otherwise: the run to write back.
  */
 export type Recovery = 'Whole' | 'Lost' | RecoveredRun;
 
 /**
- * Finds out what the store lost of a run. Every change raises the revision, so a revision lower than a known one shows
- * a loss. At the right revision only single values can be missing.
+ * Determines what the store lost of a run. Every change increments the revision, so a revision lower than a known one
+ * shows a loss. At the right revision, only individual values can be missing.
  */
 export function recoveryOf(known: KnownRun, found: StoredRun | undefined, nowMs: number): Recovery {
   if (found !== undefined && !isOfSpec(known, found)) return 'Whole';
@@ -59,7 +60,7 @@ function recoveryOfMemory(plan: Plan, stored: StoredRun, nowMs: number): Recover
   return recoveredRun(plan, stored, ticksSince(stored.head.begunAtMs, nowMs)) ?? 'Lost';
 }
 
-/** Whether the run has this spec and this version's plan. Any other run is left as it is. */
+/** Whether the stored run has this spec and this planner version. Any other run is left as it is. */
 function isOfSpec({ digest }: KnownRun, { head }: StoredRun): boolean {
   return head.digest === digest && head.planVersion === planVersion;
 }
@@ -76,8 +77,8 @@ function isWhole({ shown, remembered }: KnownRun, { head }: StoredRun): boolean 
 }
 
 /**
- * Whether the status knows of a change that this run lacks. A run that was recovered from an older status has taken the
- * next revision for a new round, so that revision in an earlier round is another change.
+ * Whether the status knows of a change that the stored run lacks. A run that was recovered from an older status used
+ * the next revision for a new round, so the same revision in an earlier round is a different change.
  */
 export function showsMore(shown: ShownRun | undefined, { rev, round }: StoredRun['head']): boolean {
   return shown !== undefined && (shown.rev > rev || (shown.rev === rev && shown.round < round));

@@ -1,3 +1,5 @@
+// Writes a recovered run back to Redis after data loss, under this operator's fencing token, and counts the tasks that
+// must be repeated.
 import { shardOf } from '#core/base/task-id.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { RecoveredRun } from '#core/workflow/recovery/recover.ts';
@@ -7,8 +9,7 @@ import type { RunPorts } from '../ports/run-ports.ts';
 import type { Shards } from '../ports/shards.ts';
 
 /**
- * How often a run was written back after its Redis had lost data, and how many tasks were sent again or ran again for
- * that.
+ * How often a run was written back after Redis had lost data, and how many tasks were republished or rerun as a result.
  */
 export interface Losses {
   readonly times: number;
@@ -27,7 +28,8 @@ export function lossesTogether(one: Losses, other: Losses): Losses {
 }
 
 /**
- * The run as it is stored now, and what that cost. If the store had something newer, that is used, and costs nothing.
+ * The run as it is stored now, and what was lost. If the store had something newer, that is used, and nothing counts as
+ * lost.
  */
 export interface WrittenBack {
   readonly stored: StoredRun;
@@ -35,9 +37,9 @@ export interface WrittenBack {
 }
 
 /**
- * Writes a run back after its Redis lost data. If another operator took the shard, this one takes it back while it
- * leads; otherwise the answer is `AnotherLeads`. Throws `RunStoreUnavailable`, also when two operators that both
- * believe they lead keep taking the shard from each other.
+ * If another operator took the shard, this one retakes it while it leads; otherwise the result is `AnotherLeads`.
+ * Throws `RunStoreUnavailable`, also when two operators that both believe they lead keep taking the shard from each
+ * other.
  */
 export async function writeBack(
   run: RunKey,

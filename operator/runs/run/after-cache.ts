@@ -2,7 +2,10 @@ import type { RunCache } from '../cache/run-cache.ts';
 import { recoveredWithout } from './data-loss.ts';
 import { isDone, type Turn } from './turn.ts';
 
-/** The outcome of a turn, with what the cache found in it. */
+/**
+ * Adjusts the outcome of a run's pass by what the result cache found: the run is rewritten if a cache hit has lost its
+ * value, and gets another pass if lookups remain.
+ */
 export function afterCache(run: Parameters<typeof recoveredWithout>[0], cache: RunCache, turn: Turn): Turn {
   const { runAgain, hasMore } = cache.takeFindings();
   if (!isDone(turn)) return turn;

@@ -1,3 +1,5 @@
+// Compares a Workflow's settings with its stored run, and derives the write that is still missing: a cancel (by the
+// user or by the deadline), or a new round for `retryFailed`.
 import type { AdvanceRequest, Cancelled } from '#core/workflow/state/advance.ts';
 import { newRoundSlots, nextRoundAt } from '#core/workflow/recovery/new-round.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
@@ -10,8 +12,8 @@ import type { RunSettings } from '../ports/run-settings.ts';
 const nothing = { records: [], publishes: [], expansions: [], ledger: [] };
 
 /**
- * A cancel or a new round that is asked for and not recorded yet. It is written first, in a call of its own. `nowMs`:
- * by the clock of the run's Redis.
+ * A requested cancel or new round that is not recorded yet. It is written first, in a call of its own. `nowMs` is the
+ * time on the clock of the run's Redis.
  */
 export function askedChange(
   settings: RunSettings,
@@ -25,14 +27,17 @@ export function askedChange(
   return { ...nothing, newRound: { slots: newRoundSlots(view), atTicks, retried: settings.retryFailed } };
 }
 
-/** The turn that begins a round with `retryItems`, if one is asked for. It comes before `askedChange`. */
+/**
+ * The outcome of a pass that begins a round with `retryItems`, if one is requested. It takes precedence over
+ * `askedChange`.
+ */
 export function askedItemRound(settings: RunSettings, memory: RunMemory): Turn | undefined {
   if (settings.retryItems !== true || !mayTryAgain(settings, memory.view, memory.head)) return undefined;
   const run = itemRound(memory.view, memory.remembered, { nowTicks: memory.nowTicks, retried: settings.retryFailed });
   return { did: 'Lost', recovered: run && { run, sentAgain: 0, runAgain: 0, isAsked: true } };
 }
 
-/** Why the run is to be cancelled now. Undefined also when its outcome is already fixed. */
+/** Why the run must be cancelled now. Also undefined when its outcome is already final. */
 function askedCancel(
   settings: Pick<RunSettings, 'cancel' | 'deadlineMs'>,
   view: RunView,
@@ -45,8 +50,8 @@ function askedCancel(
 }
 
 /**
- * Whole milliseconds until the deadline cancels the run, by the clock of the run's Redis; undefined when it cannot. The
- * alarm and the decision share this function: if they differed, the run would be woken for nothing again and again.
+ * Whole milliseconds until the deadline cancels the run, on the clock of the run's Redis. Undefined when it cannot. The
+ * timer and the decision share this function: if they differed, the run would be woken for nothing again and again.
  */
 export function msUntilDeadline(
   { deadlineMs }: Pick<RunSettings, 'deadlineMs'>,
@@ -57,7 +62,9 @@ export function msUntilDeadline(
   return Math.max(0, Math.ceil(state.begunAtMs + deadlineMs - nowMs));
 }
 
-/** True when the round has ended and a further one is asked for, but no cancel. `mayRunAgain` says the same of a status. */
+/**
+ * True when the round has ended, another is requested, and no cancel is. `mayRunAgain` is the equivalent for a status.
+ */
 export function mayTryAgain(
   { cancel, retryFailed, retryItems }: RunSettings,
   view: RunView,

@@ -1,3 +1,5 @@
+// Finishes a run: stores its final result or failure in Celery's result store under the id of its root, where
+// `AsyncResult` finds it, and frees the run's memory.
 import { limits } from '#core/base/limits.ts';
 import { wayToRaise } from '#core/base/payload-limits.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
@@ -21,15 +23,16 @@ import type { RunPorts } from '../ports/run-ports.ts';
 type Ports = Pick<RunPorts, 'results' | 'clock'>;
 
 /**
- * Stores the outcome of a run under its root's id, so that `AsyncResult` finds it from anywhere. Repeats are harmless.
- * Returns `runAgain` instead, the slot of a task that has to run again because its result is needed and gone. Returns
- * `Waits` while there is no room for the texts of the outcome; the run is told when there is.
+ * Stores the outcome of a run. Idempotent. Returns `runAgain`, a slot, if a task must run again because its result is
+ * needed and lost. Returns `Waits` while the memory budget does not allow loading the outcome; the run is woken when it
+ * does.
  */
 export async function concludeRun(
   run: LiveRun,
   ports: Ports,
 ): Promise<'Stored' | 'Waits' | { readonly runAgain: number }> {
-  // An outdated status may show a final run as live. Its results are gone, and its tasks must not run again for them.
+  // A stale status may show a final run as live. Its results are deleted, and its tasks must not run again because of
+  // that.
   if (isOwnResult(run) || run.isFinal) return 'Stored';
   try {
     for (;;) {
@@ -61,7 +64,10 @@ function outcomeWrite(run: EndedRun, value: JsonText | Failure, nowMs: number): 
   return { id, text, expiresSeconds: secondsToKeepOwn(text, run.view.plan.resultExpiry) };
 }
 
-/** What is stored under the root's id of a run that has succeeded. Undefined unless all of its result is at hand. */
+/**
+ * The write that stores the result of a succeeded run under its root's id. Undefined unless the whole result is in
+ * memory.
+ */
 export function successOf(run: EndedRun, nowMs: number): ResultWrite | undefined {
   const value = run.view.evaluation.states[0] === 'Succeeded' ? rootValue(run) : undefined;
   return typeof value === 'string' ? outcomeWrite(run, value, nowMs) : undefined;
@@ -109,8 +115,8 @@ function outcomeText({ view: { evaluation } }: EndedRun, { id, value }: Outcome,
 }
 
 /**
- * The final result of a run whose tasks all succeeded. If the result was lost or is too large, the run has ended all
- * the same, and clients that wait for it are told why.
+ * The final result of a run whose tasks all succeeded. If the result was lost or is too large, the run has still ended,
+ * and waiting clients get a failure that says why.
  */
 function rootValue(run: EndedRun): JsonText | Failure | Lack {
   const { plan, state, payloadLimits } = run.view;

@@ -1,10 +1,12 @@
+// Detects that Redis has lost state of a run that this operator is driving, and rebuilds the run from the copy in
+// memory.
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { recoverValues, withWhatIsLeft } from '#core/workflow/recovery/recover-values.ts';
 import { recoveredRun, type RecoveredRun } from '#core/workflow/recovery/recover.ts';
 import type { RunMemory } from './run-memory.ts';
 import type { Turn } from './turn.ts';
 
-/** The turn that recovers a run when the store lost data that is known here. Undefined when it lost none. */
+/** The outcome of a pass that recovers the run. Undefined if the store has lost nothing. */
 export function dataLossOf(
   { plan, head, known, nowTicks }: RunMemory,
   stored: StoredRun | undefined,
@@ -16,7 +18,9 @@ export function dataLossOf(
   return recovered === undefined ? undefined : { did: 'Lost', recovered };
 }
 
-/** The run to write back after these slots' results were found to be gone; undefined when it cannot be recovered. */
+/**
+ * The run to write back after the results of these slots were found to be lost. Undefined if it cannot be recovered.
+ */
 export function recoveredWithout(
   { plan, remembered, nowTicks }: Pick<RunMemory, 'plan' | 'remembered' | 'nowTicks'>,
   lost: ReadonlySet<number>,

@@ -1,11 +1,14 @@
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { LiveRun } from './live-run.ts';
 
-/** A run and its driver, as they appear to the code that finds out what became of its messages. */
+/**
+ * The part of `RunDriver` that result delivery, sweeps and timers need: they read the run, report what happened to its
+ * tasks, and wake it.
+ */
 export interface DrivenRun {
   readonly run: LiveRun;
-  /** Takes in an observation. A turn follows soon. */
+  /** Queues an observation about a task. A pass follows soon. */
   observe(observation: Observation): void;
-  /** Asks for a turn, because something that the run depends on may have changed. */
+  /** Schedules a pass, because something that the run depends on may have changed. */
   schedule(): void;
 }

@@ -1,15 +1,17 @@
+// Buffers a run's observations (task results, starts and failures) until its next pass processes them. Their size
+// counts against the engine's inbox budget.
 import { limits } from '#core/base/limits.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { InboxRoom } from '../memory/inbox-room.ts';
 
-/** Observations of a run that were not decided on yet. */
+/** The unprocessed observations of one run, oldest first. */
 export class Inbox {
   readonly #room: InboxRoom;
   #seen: Observation[] = [];
-  /** Observations that wait for texts from the store. They ask for no turn: one follows when the texts are here. */
+  /** Observations that wait for texts from the store. They schedule no pass: one follows when the texts arrive. */
   #deferred: readonly Observation[] = [];
   #waiting = 0;
-  /** Characters of the observations that wait and of those that are being decided on. */
+  /** The characters of the waiting observations and of those that are being processed. */
   #taken = 0;
 
   constructor(room: InboxRoom) {
@@ -20,7 +22,10 @@ export class Inbox {
     return this.#seen.length === 0;
   }
 
-  /** Whether a failure waits. It may be that of a task which was given up before it was sent, and must not be sent now. */
+  /**
+   * Whether a failure is waiting. It may belong to a task that was failed before it was published, and must not be
+   * published now.
+   */
   get hasFailure(): boolean {
     return this.#seen.some(({ seen }) => seen === 'Failed');
   }
@@ -38,8 +43,8 @@ export class Inbox {
   }
 
   /**
-   * Takes the oldest observations: at most `most`, and no more than one call may contain by the size of their results,
-   * but at least one. They use room until `settle`.
+   * Takes the oldest observations: at most `maxCount`, and no more than fit into one call by the size of their results,
+   * but at least one. They count against the budget until `settle`.
    */
   take(most: number): readonly Observation[] {
     let count = 0;
@@ -57,19 +62,19 @@ export class Inbox {
     return taken;
   }
 
-  /** Keeps observations that were taken and could not be judged yet, for the next `take`. */
+  /** Keeps observations that were taken but could not be processed yet, for the next `take`. */
   defer(seen: readonly Observation[]): void {
     this.#deferred = seen;
   }
 
-  /** Puts back observations that were taken. Call it before `settle`. */
+  /** Returns taken observations to the inbox. Call it before `settle`. */
   putBack(seen: readonly Observation[]): void {
     this.#deferred = [];
     this.#seen.unshift(...seen);
     this.#waiting += seen.reduce((sum, each) => sum + lengthOf(each), 0);
   }
 
-  /** Frees the room of observations that were taken and not put back. */
+  /** Releases the budget of the observations that were taken and not returned. */
   settle(): void {
     const settled = this.#taken - this.#waiting;
     this.#taken = this.#waiting;

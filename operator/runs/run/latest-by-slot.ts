@@ -1,14 +1,17 @@
-/** The most members of maps to remember something about. A map may have 100,000. */
+// A size-limited map from a run's slots to the latest report about each task. It has every step of the plan, but only
+// the most recent members of maps, so that a wide run does not fill the memory.
+
+/** Maximum number of map members that are remembered. A map may have 100,000. */
 const mostMembers = 100;
 
-/** The latest news by slot: for every task of the plan itself, and for those members of maps that reported last. */
+/** The latest value by slot. */
 export class LatestBySlot<T> {
   readonly #planned: number;
   readonly #told = new Map<number, T>();
   /** Slots of members, in the order of their latest reports. */
   readonly #members = new Set<number>();
 
-  /** `planned`: the number of steps in the plan. Their slots come first. */
+  /** `planned` is the number of steps in the plan. Their slots come first. */
   constructor(planned: number) {
     this.#planned = planned;
   }

@@ -1,3 +1,5 @@
+// The constructor arguments of `LiveRun`, the in-memory state of one Workflow run: the run's own data, and the
+// dependencies that it shares with the other runs of its engine.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { RunKey } from '#io/runs/run-store.ts';

@@ -1,3 +1,6 @@
+// One Workflow run in the operator's memory, and the pass that advances it. A pass takes the new observations, decides
+// what follows, and writes the outcomes and the next messages to Redis in one atomic call. `RunDriver` schedules the
+// passes.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { AdvanceAnswer, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
@@ -32,18 +35,17 @@ import { RunCache } from '../cache/run-cache.ts';
 import { afterCache } from './after-cache.ts';
 
 /**
- * One run in this operator's memory: what the store holds, what was seen since, and what follows from both. Only `turn`
- * decides and writes, and it is never called while another call of it is under way. Everything else may be called at
- * any time.
+ * Holds the stored state, the observations since, and what follows from both. Only a pass decides and writes, and
+ * passes never overlap. Everything else may be called at any time.
  */
 export class LiveRun {
   readonly key: RunKey;
   readonly plan: Plan;
   settings: RunSettings;
   blocked: Blocked | undefined;
-  /** The latest round whose messages may be sent. Later rounds are not noted in the status yet. */
+  /** The latest round whose messages may be published. The status does not name later rounds yet. */
   releasedRound = Infinity;
-  /** The revision that the status has. */
+  /** The revision that the Workflow's status has. */
   notedRev = Infinity;
   readonly #routes: RunRoutes;
   /** What running tasks reported about themselves. */
@@ -120,17 +122,17 @@ export class LiveRun {
     return this.#memory.isAhead;
   }
 
-  /** True when nothing is being written or has to be read again. Only another operator can have changed the run. */
+  /** True when nothing is being written or must be reloaded. Only another operator can then have changed the run. */
   get isCertain(): boolean {
     return !this.#mayBeStale;
   }
 
-  /** True when the round has ended without success and a further one is asked for, but no cancel. */
+  /** True when the round has ended without success, another is requested, and no cancel is. */
   get mayTryAgain(): boolean {
     return mayTryAgain(this.settings, this.view, this.#memory.head);
   }
 
-  /** How a slot's task reaches its queue today; undefined while there is no route. */
+  /** The current route of a slot's task. Undefined while there is none. */
   routeOf(slot: number): Route | undefined {
     return this.#routes.find(this.#memory, slot);
   }
@@ -149,12 +151,12 @@ export class LiveRun {
     this.inbox.add(lost ?? observation);
   }
 
-  /** Notes that the store may differ from what is known here. The run is read again before the next decision. */
+  /** Marks the copy in memory as possibly outdated. The run is reloaded before the next decision. */
   markStale(): void {
     this.#mayBeStale = true;
   }
 
-  /** Replaces what is known of the run by what the store has. */
+  /** Replaces the copy in memory with what the store has. */
   adopt(stored: StoredRun): void {
     // Observations of an earlier round say nothing about a later one.
     if (stored.head.round !== this.identity.round) {
@@ -169,18 +171,18 @@ export class LiveRun {
     this.#countInFlight();
   }
 
-  /** Forgets observations that were not decided on. A sweep finds them again. */
+  /** Discards the unprocessed observations. A sweep finds them again. */
   forgetObservations(): void {
     this.inbox.clear();
   }
 
-  /** Frees the run's memory and its places in queues, because it is over or another operator drives it. */
+  /** Frees the run's memory and its backpressure permits, because it is over or another operator drives it. */
   drop(): void {
     this.#inFlight.drop();
     this.freeMemory();
   }
 
-  /** Frees only the run's memory. A successor with the same UID may already own its places in queues. */
+  /** Frees only the run's memory. A successor with the same UID may already own its backpressure permits. */
   freeMemory(): void {
     this.forgetObservations();
     this.supplies.drop();
@@ -188,7 +190,8 @@ export class LiveRun {
   }
 
   /**
-   * Decides on what was seen and writes it, with the messages that follow, in one call. Throws what the store throws.
+   * Runs one pass: decides on the observations, and writes the decision and the resulting messages in one call. Throws
+   * what the store throws.
    */
   async turn(fence: number, size: TurnSize): Promise<Turn> {
     const turn = await this.supplies.around(() => this.#turn(fence, size));
@@ -202,7 +205,7 @@ export class LiveRun {
     const first = askedItemRound(this.settings, this.#memory) ?? this.cache?.survey();
     if (first !== undefined) return first;
     const seen = this.inbox.take(size.observations);
-    // Until the store answers, nobody knows whether the change was made. Without an answer the run is read again before
+    // Until the store replies, it is unknown whether the change was made. Without a reply, the run is reloaded before
     // the next decision.
     this.#mayBeStale = true;
     try {
@@ -219,7 +222,7 @@ export class LiveRun {
     }
   }
 
-  /** `news`: what was seen, with the hits of the cache. Those are looked up again if the write fails. */
+  /** `withHits` is `seen` plus the cache hits. The hits are looked up again if the write fails. */
   async #decide(fence: number, seen: readonly Observation[], size: TurnSize, news: typeof seen): Promise<Turn> {
     this.told.note(seen, this.#memory.state);
     const routes = this.#routes.ofTurn();
@@ -256,7 +259,7 @@ export class LiveRun {
   async #write(request: AdvanceRequest, seen: readonly Observation[]): Promise<Turn> {
     const answer = await this.#ports.store.advance(this.key, request);
     if (!answer.ok) return this.#refused(answer, seen);
-    // After a cancel or a new round, the run is read from the store: both are rare, and change much at once.
+    // After a cancel or a new round, the run is reloaded: both are rare, and change much at once.
     const isRare = request.cancel !== undefined || request.newRound !== undefined;
     if (isRare) this.inbox.putBack(seen);
     else this.#memory.settle(request, answer.rev);
@@ -267,14 +270,14 @@ export class LiveRun {
   #refused(answer: Exclude<AdvanceAnswer, { ok: true }>, seen: readonly Observation[]): Turn {
     this.inbox.putBack(seen);
     const { refusal } = answer;
-    // If data was lost, what was heard just now is written back as well, because nobody else knows it. So the memory
-    // forgets it only after this line.
+    // If data was lost, the results that were just received are written back as well, because nobody else has them. So
+    // the memory forgets them only after this line.
     const lost = refusal === 'StaleFence' ? undefined : this.#takeRead('stored' in answer ? answer.stored : undefined);
     this.#memory.forget();
     return lost ?? { did: 'Refused', refusal };
   }
 
-  /** Takes in what the store has. If data of the run was lost, returns the turn that recovers it. */
+  /** Adopts what the store has. If data of the run was lost, returns the outcome that recovers it. */
   #takeRead(stored: StoredRun | undefined): Turn | undefined {
     const lost = dataLossOf(this.#memory, stored);
     if (stored !== undefined && !isOlder(stored, this.#memory.head)) this.adopt(stored);

@@ -1,11 +1,16 @@
+// The in-memory copy of a run's transactional outbox: messages that are recorded in Redis with the run's state, and
+// still have to be published to a broker on another server. `OutboxSender` publishes them.
 import { limits } from '#core/base/limits.ts';
 import { markRequeued } from '#core/celery/redelivery.ts';
 import { messageStepId } from '#io/brokers/message-text.ts';
 import { decodeOutboxEntry, type OutboxEntry } from '#io/brokers/outbox-entry.ts';
 
 /**
- * How far a message is on its way to its broker. `Leaving`: it is being sent. `Unknown`: someone may have tried to send
- * it, with unknown outcome. `Sent`: the broker has it, and the store has yet to remove it.
+ * How far a message has got:
+ * - `Waiting`: not sent yet.
+ * - `Leaving`: being sent.
+ * - `Unknown`: somebody may have tried to send it, with an unknown outcome.
+ * - `Sent`: the broker has it, and the store has yet to remove it.
  */
 type Progress = 'Waiting' | 'Unknown' | 'Leaving' | 'Sent';
 
@@ -19,17 +24,17 @@ export interface OutboxMessage {
   progress: Progress;
   /** It must not be sent, because its slot ends without it. */
   isWithheld: boolean;
-  /** It was to be withheld while it was being sent. The run waits to hear whether its broker got it. */
+  /** It was to be withheld while it was being sent. The run waits to learn whether its broker got it. */
   isAwaited: boolean;
 }
 
-/** Messages of one run that its store keeps for other brokers, in order, and how far each has got. */
+/** The outbox messages of one run, in order, with the progress of each. */
 export class Outbox {
   /** By their text in the store, which is unique for each publication. */
   readonly #messages = new Map<string, OutboxMessage>();
   readonly #byId = new Map<string, OutboxMessage>();
   /**
-   * Texts that were removed from the store since the turn began. An answer that is on its way may still contain them.
+   * The texts that were removed from the store since the pass began. A reply that is on its way may still contain them.
    */
   readonly #removed = new Set<string>();
 
@@ -40,7 +45,7 @@ export class Outbox {
     return this.#messages.size === 0;
   }
 
-  /** Whether one more message may be added. If not, `remove` tells when to ask again. */
+  /** Whether one more message may be added. If not, the result of `remove` says when to check again. */
   get hasRoom(): boolean {
     const hasRoom = this.#length < limits.publishedBytesPerCall;
     this.#isAwaited ||= !hasRoom;
@@ -62,12 +67,12 @@ export class Outbox {
     return this.messages.some(({ progress }) => progress === 'Unknown' || progress === 'Leaving');
   }
 
-  /** Call it before a turn, which may read the store. What was removed earlier is then gone from the store's answer. */
+  /** Call it before a pass, which may read the store. What was removed earlier will not be in the store's reply. */
   beginTurn(): void {
     this.#removed.clear();
   }
 
-  /** Takes over the texts of the store. Another operator may have tried to send those that are not known here. */
+  /** Loads the texts from the store. Another operator may have tried to send those that are not known here. */
   take(texts: readonly string[]): void {
     const known = new Map(this.#messages);
     this.#messages.clear();
@@ -81,7 +86,7 @@ export class Outbox {
   }
 
   /**
-   * Removes messages. Returns whether `hasRoom` was false when it was last needed, so that someone waits for the room.
+   * Removes messages. Returns whether a caller found the outbox full since the last removal, and so waits for capacity.
    */
   remove(messages: readonly OutboxMessage[]): boolean {
     for (const { text, id } of messages) {
@@ -124,7 +129,7 @@ export class Outbox {
 
 export function outboxMessageOf(text: string, progress: Progress = 'Unknown'): OutboxMessage {
   const found = decodeOutboxEntry(text);
-  // A worker looks whether the task of a marked message has ended already.
+  // The mark makes a worker check whether the task has already ended.
   const marked = progress === 'Unknown' ? markRequeued(found.message) : undefined;
   const entry = marked === undefined ? found : { ...found, message: marked };
   return { text, entry, id: messageStepId(entry.message) ?? '', progress, isWithheld: false, isAwaited: false };

@@ -1,3 +1,5 @@
+// Lists the task attempts of a run that are in flight, with their result and message ids. Sweeps, cancels and revokes
+// start from this list.
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
 import { isInFlight, readSlot, slotStateAt, ticksAt } from '#core/workflow/state/slots.ts';
@@ -34,7 +36,7 @@ export function outstandingOf(driver: DrivenRun, sinceTicks = Infinity): readonl
   return found;
 }
 
-/** Groups attempts by the queue that each was sent to. Those without a route today are left out. */
+/** Groups attempts by their queue. Those that currently have no route are left out. */
 export function byQueue(outstanding: readonly Outstanding[]): ReadonlyMap<string, readonly Outstanding[]> {
   const queues = new Map<string, Outstanding[]>();
   for (const each of outstanding) {

@@ -1,3 +1,5 @@
+// Combines the decision of a run's pass and the messages that backpressure allows into the one change that is written
+// to Redis atomically.
 import type { AdvanceRequest } from '#core/workflow/state/advance.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import type { StoredFailure } from '#core/workflow/publish/message.ts';
@@ -6,24 +8,24 @@ import type { DueAttempt, DueAttempts } from '../window/due-attempts.ts';
 import { ledgerChanges } from '../window/ledger-changes.ts';
 import { publicationsOf, type PublicationPorts, type PublishingRun } from './publication.ts';
 
-/** What one turn of a run is to do. */
+/** What one pass of a run has to do. */
 export interface PlannedTurn {
   /** What the store is to write, all of it or nothing. */
   readonly changes: Pick<AdvanceRequest, 'records' | 'expansions' | 'ledger' | 'publishes'>;
   readonly isEmpty: boolean;
-  /** Failures that must stand in the result store before the messages are sent. */
+  /** Failures that must be in the result store before the messages are published. */
   readonly prerequisites: readonly StoredFailure[];
-  /** Ids under which no result may stand when the messages are sent. */
+  /** Client ids whose old results must be removed before the messages are published. */
   readonly givenIds: readonly string[];
   /** The attempts whose messages are among the changes. */
   readonly published: readonly DueAttempt[];
-  /** Granted attempts that wait for texts from the store. They keep their places. */
+  /** Granted attempts that wait for texts from the store. They keep their permits. */
   readonly awaitingTexts: readonly DueAttempt[];
-  /** Granted attempts that are not sent for any other reason. Their places are given back. */
+  /** Granted attempts that are not published for any other reason. Their permits are released. */
   readonly notSent: readonly DueAttempt[];
-  /** Texts to fetch from the store for the next turn. */
+  /** Texts to fetch from the store for the next pass. */
   readonly needs: readonly LeftTexts[];
-  /** Slots of tasks that have to run again, because their results are needed and gone. */
+  /** The slots of tasks that must run again, because their results are needed and lost. */
   readonly runAgain: ReadonlySet<number>;
 }
 
@@ -31,13 +33,13 @@ export interface TurnInput {
   /** What follows from the observations. */
   readonly decision: Decision;
   readonly due: DueAttempts;
-  /** The due attempts that the window allows to be sent now. */
+  /** The due attempts that backpressure allows to be published now. */
   readonly granted: readonly DueAttempt[];
-  /** How many due attempts are held back, by queue, as last written. */
+  /** The backlog counts as last written: how many due attempts are held back, by queue. */
   readonly ledger: ReadonlyMap<string, number>;
 }
 
-/** Puts a decision and the messages that may go now into one change of the run. */
+/** Builds the messages of the granted attempts, and the change of the run. */
 export function planTurn(
   run: PublishingRun,
   { decision, due, granted, ledger }: TurnInput,

@@ -1,3 +1,5 @@
+// Builds the Celery messages for the task attempts that a pass may publish. An attempt whose message cannot be built is
+// failed, or deferred until the results that it needs have been fetched.
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { isLoneErrback } from '#core/canvas/members.ts';
@@ -23,18 +25,20 @@ import type { ReportedTasks } from './reported-tasks.ts';
 import type { DueAttempt } from '../window/due-attempts.ts';
 import { valuesAboveOf } from '../ports/values-above.ts';
 
-/** What to do about the due attempts that may be published. */
+/** The messages and other changes that result from the granted attempts. */
 export interface Publications {
   readonly publishes: readonly Publish[];
-  /** Failures of attempts whose message cannot be built, and since when handlers without a route have been due. */
+  /** Failures of attempts whose message cannot be built, and the due times of handlers that have no route. */
   readonly records: readonly Recorded[];
-  /** Failures that must be in the result store before the messages are sent. */
+  /** Failures that must be in the result store before the messages are published. */
   readonly prerequisites: readonly StoredFailure[];
-  /** The ids that Celery clients gave, of these messages. Old results under them must go before the messages do. */
+  /**
+   * The client ids that these messages carry. Old results under them must be removed before the messages are published.
+   */
   readonly givenIds: readonly string[];
-  /** The given attempts that are not published: they failed, have to wait, or do not fit into this call. */
+  /** The attempts that are not published: they failed, must wait, or do not fit into this call. */
   readonly unpublished: ReadonlySet<DueAttempt>;
-  /** Slots of tasks that have to run again, because unpublished attempts need their results and these are gone. */
+  /** The slots of tasks that must run again, because unpublished attempts need their results and those are lost. */
   readonly runAgain: ReadonlySet<number>;
   /** Unpublished attempts that need texts from the store, each with those texts. */
   readonly fetch: ReadonlyMap<DueAttempt, LeftTexts>;
@@ -44,7 +48,7 @@ export interface Publications {
 export interface PublishingRun {
   readonly identity: RunIdentity;
   readonly view: RunView;
-  /** Since the run began, by the clock of its Redis. */
+  /** Ticks since the run began, on the clock of its Redis. */
   readonly nowTicks: number;
   readonly outbox: Pick<Outbox, 'hasRoom'>;
   readonly supplies: { readonly work: Pick<HeavyWork, 'covers'> };
@@ -63,11 +67,14 @@ export interface PublicationPorts {
 interface Context extends Omit<PublishingRun, 'supplies' | 'outbox'>, Pick<PublicationPorts, 'newTag'> {
   readonly nowMs: number;
   readonly outcome: () => RunOutcome;
-  /** Whether messages of this many characters may be built now. If not, the run is told when they may. */
+  /**
+   * Whether the memory budget allows building messages of this many characters now. If not, the run is woken when it
+   * does.
+   */
   readonly covers: (length: number) => boolean;
 }
 
-/** Builds the messages of these attempts, as many as one call of the deciding script takes. */
+/** Builds the messages of these attempts, as many as fit into one call of the script that advances the run. */
 export function publicationsOf(
   run: PublishingRun,
   attempts: readonly DueAttempt[],
@@ -139,7 +146,7 @@ function mayLeave(outbox: PublishingRun['outbox'], { route }: DueAttempt): boole
   return route.sentBy === 'Store' || outbox.hasRoom;
 }
 
-/** The most attempts that may wait for texts at a time. The others are looked at once these are sent. */
+/** Maximum number of attempts that may wait for texts at a time. The others are considered once these are published. */
 const mostFetched = 200;
 
 /** Characters of a call's arguments. This is nearly their size in bytes, because most texts are ASCII. */

@@ -1,3 +1,5 @@
+// Records the metrics and trace spans of a run's tasks (published, ended, time in the queue, running time), after the
+// store has acknowledged each pass.
 import { noTelemetry, taskOutcomeOf, type NamespacedName, type Telemetry } from '#core/telemetry/telemetry.ts';
 import { errorTypeOfRun, errorTypeOfTask } from '#core/telemetry/error-types.ts';
 import { stepAt } from '#core/canvas/plan.ts';
@@ -12,7 +14,7 @@ import type { DueAttempt } from '../window/due-attempts.ts';
 import type { LiveRunOptions, LiveRunPorts } from './live-run-options.ts';
 import { RunTrace, type TracedTask } from './run-trace.ts';
 
-/** What is needed of the run itself. */
+/** The part of the run that the telemetry reads. */
 interface ReportedRun {
   readonly view: RunView;
   readonly identity: RunIdentity;
@@ -20,17 +22,17 @@ interface ReportedRun {
   readonly nowTicks: number;
 }
 
-/** What one turn wrote. */
+/** What one pass wrote. */
 interface WrittenTurn {
-  /** The former bytes of each recorded slot. */
+  /** The previous bytes of each recorded slot. */
   readonly before: Decision['before'];
-  /** A short wait may be over before the store has answered. */
+  /** When the decision was made. A short wait may be over before the store has replied. */
   readonly decidedAtTicks: number;
   readonly records: readonly Recorded[];
   readonly published: readonly DueAttempt[];
 }
 
-/** When tasks were sent whose slots no longer say it, in ticks. */
+/** When tasks were published whose slots no longer record it, in ticks. */
 export type SentTimes = readonly (readonly [slot: number, atTicks: number])[];
 
 interface EndedAttempt extends Recorded {
@@ -39,20 +41,17 @@ interface EndedAttempt extends Recorded {
   readonly sentAtTicks: number | undefined;
 }
 
-/**
- * Reports which tasks of a run were sent and which ended, once the store has written it. The slot of a task that a worker
- * was seen to run no longer says when the task was sent, so this is remembered here.
- */
+/** Once a task is seen to run, its slot no longer records when it was published, so this class remembers that. */
 export class ReportedTasks {
-  /** Undefined when nobody collects traces. */
+  /** Undefined when tracing is off. */
   readonly trace: RunTrace | undefined;
   readonly #namespace: string;
   readonly #telemetry: Telemetry;
-  /** False when nobody listens. Then a turn of thousands of tasks costs nothing here. */
+  /** False when neither metrics nor traces are collected. A pass with thousands of tasks then costs nothing here. */
   readonly #isHeard: boolean;
   #endedRound: number | undefined;
   readonly #sentAtTicks = new Map<number, number>();
-  /** One object for each TaskQueue, because thousands of tasks have the same. */
+  /** One shared object for each TaskQueue, because thousands of tasks have the same. */
   readonly #queues = new Map<string, NamespacedName>();
 
   constructor(
@@ -65,12 +64,12 @@ export class ReportedTasks {
     this.#isHeard = telemetry !== undefined || this.trace !== undefined;
   }
 
-  /** For a run that workers have driven so far. */
+  /** Restores the publish times of a run that workers have driven so far. */
   remember(times: SentTimes = []): void {
     for (const [at, ticks] of times) this.#sentAtTicks.set(at, ticks);
   }
 
-  /** `routeOf` finds the route of an attempt that ended. */
+  /** Records the telemetry of one pass. `routeOf` finds the route of an attempt that ended. */
   report(
     run: ReportedRun,
     { before, decidedAtTicks, records, published }: WrittenTurn,
@@ -114,7 +113,7 @@ export class ReportedTasks {
     });
   }
 
-  /** Reports that a round of the run is over. Repeats change nothing. */
+  /** Reports that a round of the run is over. Idempotent. */
   reportEnd({ view, identity, begunAtMs, nowTicks }: ReportedRun): void {
     if (this.#endedRound === identity.round) return;
     this.#endedRound = identity.round;

@@ -1,3 +1,5 @@
+// The operator's in-memory copy of one run's state in Redis (head, slots, results, outbox), with the evaluation that
+// follows from it. A decision is applied optimistically, and then committed or rolled back when the store replies.
 import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { alikeOf } from '#core/canvas/alike.ts';
@@ -30,11 +32,13 @@ export interface RunMemoryContext {
   readonly payloadLimits: PayloadLimits;
   /** The clock of the run's Redis. */
   readonly clock: Pick<StoreClock, 'nowMs' | 'latestMs'>;
-  /** Default: unbounded. */
+  /** Default: unlimited. */
   readonly memory?: Pick<RunsMemory, 'held' | 'passedThrough'>;
 }
 
-/** The earlier state of what a decision changed, as long as that decision is not known to be written. */
+/**
+ * The undo record of a decision: the previous state of what it changed, kept until the decision is known to be written.
+ */
 interface Before extends Pick<StoredRun, 'maps'> {
   readonly size: number;
   /** By slot. */
@@ -43,23 +47,23 @@ interface Before extends Pick<StoredRun, 'maps'> {
 }
 
 /**
- * What the store holds of one run, as far as this operator knows it, and what follows from it. Between `learn` and
- * `settle` this memory is ahead of the store: `view` shows what was decided, `remembered` what was acknowledged.
+ * Between `learn` and `settle` this copy is ahead of the store: `view` shows what was decided, and `remembered` what
+ * was acknowledged.
  */
 export class RunMemory {
   readonly plan: Plan;
   readonly outbox = new Outbox();
-  /** The results and failures that the run keeps, as far as they are in memory. */
+  /** The results and failures that the run retains, as far as they are in memory. */
   readonly texts: KeptTexts;
   readonly #context: RunMemoryContext;
   #head: RunHead;
-  /** Its slots are changed in place. Code that keeps them has to copy them. */
+  /** The slots are mutated in place. Code that keeps them must copy them. */
   #state: RunState;
   #blocks = new Blocks();
   #evaluation: Evaluation;
-  /** How many due messages are held back, by queue, as last written. */
+  /** The backlog counts as last written: how many due messages are held back, by queue. */
   #ledger: ReadonlyMap<string, number>;
-  /** Set while this memory is ahead of the store. */
+  /** Set while this copy is ahead of the store. */
   #before: Before | undefined;
   #failureLength = 0;
 
@@ -135,7 +139,7 @@ export class RunMemory {
     this.#evaluation = this.#evaluated();
   }
 
-  /** Decides what follows from what was seen. Call `learn` to apply the decision. */
+  /** Decides what follows from the observations. Call `learn` to apply the decision. */
   decide(seen: readonly Observation[], run48: string, retryOf: QueueRetry, groupsOf?: GroupsOf): Decision {
     const { run, payloadLimits } = this.#context;
     const areFailuresMany = this.#failureLength > limits.wholeFailuresBytes;
@@ -143,7 +147,7 @@ export class RunMemory {
     return decideHere(this.plan, this.#state, seen, { ...context, groupsOf });
   }
 
-  /** Applies a decision that is about to be written. `settle` or `forget` follows. */
+  /** Applies a decision that is about to be written. `settle` or `forget` must follow. */
   learn({ state, records, expansions, before, evaluation }: Decision): void {
     if (records.length + expansions.length > 0) {
       const { slots, maps } = this.#state;
@@ -155,7 +159,7 @@ export class RunMemory {
     this.#evaluation = evaluation;
   }
 
-  /** Goes back to what was acknowledged, because the decision was not written as far as is known. */
+  /** Rolls back to the acknowledged state, because the decision is not known to have been written. */
   forget(): void {
     if (this.#before === undefined) return;
     const { slots, maps, kept } = this.#acknowledged();
@@ -166,7 +170,7 @@ export class RunMemory {
     this.#evaluation = this.#evaluated();
   }
 
-  /** Notes that the store has written the request and is now at this revision. */
+  /** Commits: the store has written the request and is now at this revision. */
   settle({ publishes, records, ledger }: AdvanceRequest, rev: number): void {
     this.#before = undefined;
     this.texts.bound();
@@ -186,7 +190,10 @@ export class RunMemory {
     this.#evaluation = this.#evaluationAfter(publishes, records);
   }
 
-  /** References stay in memory: they are short, and spare their tasks a second run if Redis loses them. */
+  /**
+   * Evicts the parts of long lists. References stay in memory: they are short, and spare their tasks a second run if
+   * Redis loses them.
+   */
   #passOn(parts: AdvanceRequest['records']): void {
     if (parts.length === 0) return;
     const values = parts.filter(({ keep = '' }) => !hasReference(keep));
@@ -194,8 +201,8 @@ export class RunMemory {
   }
 
   /**
-   * Updates the evaluation without looking at all slots of a wide run again. A due step that was published is active as
-   * before, and only no longer due.
+   * Updates the evaluation without rescanning all slots of a wide run. A due step that was published is still active,
+   * and only no longer due.
    */
   #evaluationAfter(publishes: AdvanceRequest['publishes'], records: AdvanceRequest['records']): Evaluation {
     const { due, dueCounts } = this.#evaluation;
@@ -255,7 +262,7 @@ export class RunMemory {
     const found = { items: new Map(), admitted: new Set<number>() };
     const { listBytes, byReference } = this.#context.payloadLimits;
     const lists = { listCharacters: listBytes, hasValueStore: byReference !== undefined };
-    // The given array may be shared, and this one is changed in place.
+    // The slots are copied, because the caller's array may be shared and this one is mutated in place.
     return { slots: slots.slice(), kept: this.texts, maps, cancelled, begunAtMs, ...found, ...lists };
   }
 }

@@ -1,3 +1,5 @@
+// Builds the OpenTelemetry trace of one Workflow run: a span for each round, and below it a span for each task attempt
+// and each wait. It also provides the `traceparent` header for task messages.
 import { defined } from '#core/base/defined.ts';
 import type { TaskId } from '#core/base/task-id.ts';
 import type { TaskOutcome } from '#core/telemetry/telemetry.ts';
@@ -26,7 +28,7 @@ export interface TracedTask {
 export interface TracedEnd {
   /** The TaskQueue. */
   readonly queue: string;
-  /** Its name in the broker, which is the one that workers know. */
+  /** The queue's name in the broker, which is the one that workers know. */
   readonly routingKey: string;
   readonly outcome: TaskOutcome;
   readonly errorType?: string | undefined;
@@ -39,9 +41,8 @@ export interface TracedRound extends Pick<TracedTask, 'startMs' | 'endMs'> {
 type TracedSettings = Pick<RunSettings, 'run' | 'trace' | 'origin'>;
 
 /**
- * The trace of one run. Its top is a span for each round. Below it is one for each attempt of a task, from when it was sent
- * until it ended; the worker's own span lies within, so the gap before that is the wait in the queue. Waits for a countdown
- * or a retry have spans of their own.
+ * The span of an attempt lasts from when it was published until it ended. The worker's own span lies within it, so the
+ * gap before that is the time in the queue. Waits for a countdown or a retry have spans of their own.
  */
 export class RunTrace {
   readonly #traceId: string;
@@ -73,7 +74,7 @@ export class RunTrace {
     };
   }
 
-  /** Undefined when nobody collects traces. */
+  /** Returns undefined when tracing is off. */
   static of(settings: TracedSettings, run48: string, tracing: Tracing | undefined) {
     if (tracing === undefined) return undefined;
     const parent = decodeTraceparent(settings.trace?.traceparent);
@@ -101,9 +102,9 @@ export class RunTrace {
     });
   }
 
-  /** A task waits for its time, before the attempt with this id. */
+  /** Adds the span of a countdown or backoff that precedes the attempt with this id. */
   addWait({ id, task, round, ...times }: TracedTask): void {
-    // The attempt has the same id, with another last bit.
+    // The span id is that of the attempt with the last bit flipped.
     const spanId = taskSpanId(id).replace(/.$/, (digit) => (Number.parseInt(digit, 16) ^ 1).toString(16));
     this.#add({
       ...{ kind: 'Internal', name: `wait before ${task}`, spanId, parentId: runSpanId(this.#run48, round) },

@@ -1,22 +1,21 @@
+// Counts, by queue, the tasks of an engine's runs that wait for a countdown, an `eta` or a retry backoff. The counts go
+// into each reading of queue depths.
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { retriesAt, slotStateAt } from '#core/workflow/state/slots.ts';
 import type { LiveRun } from './live-run.ts';
 
 type Counts = ReadonlyMap<string, number>;
 
-/** A run with its driver's word on whether it goes on. */
+/** A run, and whether its driver considers it active. */
 interface Driven {
   readonly run: LiveRun;
   readonly isGoingOn: boolean;
 }
 
-/**
- * Counts the tasks whose countdown, `eta` or backoff is not over, by queue. It is asked several times a second, so it
- * looks only at runs that have changed.
- */
+/** `count` is called several times a second, so it recounts only the runs that have changed. */
 export class ScheduledTasks {
   readonly #changed = new Set<Driven>();
-  /** The runs that have a part in the sums. */
+  /** The runs that contribute to the sums. */
   readonly #known = new Map<Driven, { readonly rev: number; readonly counts: Counts }>();
   readonly #sums = new Map<string, number>();
 

@@ -1,3 +1,5 @@
+// Loads on demand the results that a run has evicted from memory. A pass registers the texts that it lacks; they are
+// then fetched from Redis within the memory budget, and the next pass uses them.
 import { limits } from '#core/base/limits.ts';
 import type { LeftTexts } from '#core/workflow/state/left-texts.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
@@ -14,12 +16,12 @@ export interface SuppliesOptions {
   readonly room: WorkRoom;
 }
 
-/** Fetches the texts that a run left in its store, when they are needed and there is room for them. */
+/** Fetches the evicted texts of one run. */
 export class Supplies {
-  /** The run's room for work on large texts. */
+  /** The run's reservation in the memory budget for large texts. */
   readonly work: HeavyWork;
   readonly #options: SuppliesOptions;
-  /** Texts that the current turn lacked. */
+  /** The texts that the current pass lacked. */
   #needs: readonly LeftTexts[] = [];
   #areHere = false;
 
@@ -29,7 +31,7 @@ export class Supplies {
     options.memory.texts.count(true);
   }
 
-  /** Takes a turn, and then fetches the texts that it asked for with `need`. The next turn goes on with them. */
+  /** Runs a pass, and then fetches the texts that it requested with `need`. The next pass continues with them. */
   async around(turn: () => Promise<Turn>): Promise<Turn> {
     const { texts } = this.#options.memory;
     texts.count(true);
@@ -46,7 +48,7 @@ export class Supplies {
     }
   }
 
-  /** True when the texts that the last turn lacked were fetched. */
+  /** True when the texts that the last pass lacked have been fetched. */
   get areHere(): boolean {
     return this.#areHere;
   }
@@ -56,8 +58,8 @@ export class Supplies {
   }
 
   /**
-   * Fetches the texts of the first need, and of further needs as many as fit into the same fetch. Returns false while
-   * there is no room for that. A text that the store does not have any more counts as lost from then on.
+   * Fetches the texts of the first need, and of as many further needs as fit into the same fetch. Returns false while
+   * the memory budget does not allow it. A text that the store no longer has counts as lost from then on.
    */
   async fetch(needs: readonly LeftTexts[]): Promise<boolean> {
     const { key, memory, store } = this.#options;
@@ -68,7 +70,7 @@ export class Supplies {
       return typeof kept === 'number' ? [{ slot, bytes: kept }] : [];
     });
     memory.texts.use(true);
-    // All texts of a long list in one answer could exceed the size that an answer may have.
+    // All texts of a long list in one reply could exceed the maximum size of a reply.
     for (const part of partsByBytes(left, ({ bytes }) => bytes, limits.fetchedBytes)) {
       const wanted = part.map(({ slot }) => slot);
       const texts = await store.texts(key, memory.state.maps, wanted);
@@ -82,13 +84,13 @@ export class Supplies {
     return this.#options.memory.texts.hasLeft;
   }
 
-  /** Frees the room of texts and messages that are no longer needed. */
+  /** Releases the memory budget of texts and messages that are no longer needed. */
   putDown(): void {
     this.work.settle();
     this.#options.memory.texts.use(false);
   }
 
-  /** Frees all room, because the run is over or another operator drives it. */
+  /** Releases the whole memory budget, because the run is over or another operator drives it. */
   drop(): void {
     this.work.end();
     this.#options.memory.texts.count(false);

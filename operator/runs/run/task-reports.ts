@@ -1,3 +1,5 @@
+// Remembers, for the Workflow's status, what each task of a run last reported, which worker has it, and the error of
+// its last failed attempt. None of this is stored in Redis.
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
 import { briefFailure, type Failure } from '#core/workflow/state/failure.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';
@@ -7,7 +9,7 @@ import { readSlot } from '#core/workflow/state/slots.ts';
 import type { Workers } from '#core/workflow/status/whereabouts.ts';
 import { LatestBySlot } from './latest-by-slot.ts';
 
-/** The latest reports of a run's tasks, the workers that have them, and the errors of attempts that are repeated. */
+/** The latest reports, workers and errors of one run's tasks, by slot. */
 export class TaskReports {
   readonly #plan: Plan;
   readonly #reports: LatestBySlot<AttemptReport>;
@@ -33,7 +35,7 @@ export class TaskReports {
     return this.#lastErrors.all;
   }
 
-  /** Takes in observations. Those about an attempt that is no longer the newest are ignored. */
+  /** Records observations. Those about an attempt that is no longer the newest are ignored. */
   note(seen: readonly Observation[], { slots, maps }: Pick<RunState, 'slots' | 'maps'>): void {
     for (const each of seen) {
       const at = taskSlotOf(this.#plan, maps, each);
@@ -47,14 +49,14 @@ export class TaskReports {
     }
   }
 
-  /** Forgets everything before a further round, because its attempts are counted from 0 again. */
+  /** Forgets everything before another round, because its attempts are counted from 0 again. */
   clear(): void {
     this.#reports.clear();
     this.#workers.clear();
     this.#lastErrors.clear();
   }
 
-  /** Every success of a cached task names its worker. That is no sign of a task that took long. */
+  /** Every success of a cached task names its worker, so there the name does not indicate a long-running task. */
   #isNamedForCache({ seen, step }: Observation): boolean {
     return seen === 'Succeeded' && 'cache' in stepAt(this.#plan, step);
   }

@@ -1,24 +1,28 @@
+// Types for a pass: one cycle of the engine over a run, which decides from new observations and then writes all changes
+// to Redis at once.
 import { limits } from '#core/base/limits.ts';
 import type { AdvanceAnswer } from '#core/workflow/state/advance.ts';
 import type { RecoveredRun } from '#core/workflow/recovery/recover.ts';
 
 type Refusal = Exclude<AdvanceAnswer, { ok: true }>['refusal'];
 
-/** The outcome of one turn of a run. The caller decides what to do about it. */
+/** The outcome of one pass. The caller decides what to do about it. */
 export type Turn =
-  /** `wasWritten`: the store acknowledged a change. Default false. */
+  /** `wasWritten` means that the store acknowledged a change. Default: false. */
   | { readonly did: 'Nothing' | 'Something'; readonly wasWritten?: boolean }
   | { readonly did: 'Refused'; readonly refusal: Refusal }
-  /** The run's Redis lost data. `recovered` is to be written back; undefined when there are no rounds left for that.
-   * `isOfCache`: only the large value of a hit was lost, and its task runs after all. */
+  /**
+   * The run's Redis lost data. `recovered` must be written back; it is undefined when no rounds are left for that.
+   * `isOfCache` means that only the large value of a cache hit was lost, and its task runs after all.
+   */
   | { readonly did: 'Lost'; readonly recovered: RecoveredRun | undefined; readonly isOfCache?: true };
 
-/** True when the turn was neither refused nor found a loss of data, so that the run may go on from it. */
+/** True when the pass was not refused and found no data loss, so that the run may continue from it. */
 export function isDone(turn: Turn): turn is Extract<Turn, { readonly did: 'Nothing' | 'Something' }> {
   return turn.did === 'Nothing' || turn.did === 'Something';
 }
 
-/** The most that one turn does. What is left follows in the next. */
+/** The limits of one pass. The remainder is done in the next. */
 export interface TurnSize {
   readonly observations: number;
   readonly publishes: number;

@@ -1,3 +1,5 @@
+// Enforces the time limits of a run's tasks: fails attempts that waited in a queue, or ran, for longer than they may.
+// `RunAlarm` calls this.
 import { engineFailure } from '#core/workflow/state/failure.ts';
 import { overdueAttempts, type Overdue } from '#core/workflow/status/overdue.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
@@ -7,13 +9,12 @@ import type { RunPorts } from '../ports/run-ports.ts';
 import { OverdueMessages } from './overdue-messages.ts';
 import { askBack, stopAll } from './withdraw.ts';
 
-/** A broker that did not answer is asked again after this long. */
+/** Delay before a broker that did not respond is tried again. */
 const askAgainMs = 1_000;
 
 /**
- * Ends attempts that waited or ran longer than they may. An attempt that waited too long ends only if its message could
- * be taken back. Otherwise a worker has it, and it counts as running. Returns the milliseconds until the next look is
- * due, if there is one.
+ * Ends overdue attempts. An attempt that waited too long ends only if its message could be withdrawn. Otherwise a
+ * worker has it, and it counts as running. Returns the milliseconds until the next check is due, if there is one.
  */
 export async function endOverdue(
   driver: DrivenRun,

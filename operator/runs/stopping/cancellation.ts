@@ -1,3 +1,5 @@
+// Stops the tasks in flight of a run that was cancelled, or of an element that aborted because of `maxFailures`.
+// Waiting messages are withdrawn, and running tasks are revoked.
 import { errorText } from '#core/base/error-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { goesOn } from '#core/workflow/decide/observe-note.ts';
@@ -11,20 +13,22 @@ import type { RunPorts } from '../ports/run-ports.ts';
 import { withdraw } from './withdraw.ts';
 
 const stopGraceMs = limits.stopGraceSeconds * 1_000;
-/** Workers are asked again after this long. One that began a task since the last request has not heard it. */
+/** The interval at which revokes are repeated. A worker that began a task since the last one has not received it. */
 const askAgainMs = 5_000;
-/** The rest of a run goes on beside an element that gave up. Its turns lead to a pass at most this often. */
+/**
+ * Minimum interval between searches for an aborted element. The rest of its run continues, and each of the run's passes
+ * would trigger one.
+ */
 const shortestPauseMs = 250;
 
 /**
- * Ends the tasks in flight that are called off, by a cancel or by `maxFailures`. Waiting messages are taken back, and
- * running tasks are asked to stop. Those that have not stopped after the grace period are recorded as `Unstoppable`.
- * Handlers are left alone. When another operator takes over, the grace period begins anew.
+ * Tasks that have not stopped after the grace period are recorded as `Unstoppable`. Handlers are left alone. When
+ * another operator takes over, the grace period starts again.
  */
 export class Cancellation {
   readonly #driver: DrivenRun;
   readonly #ports: Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results'>;
-  /** When each running task was first asked to stop, by the id of its message. */
+  /** When each running task was first revoked, by the id of its message. */
   #askedAtMs: ReadonlyMap<string, number> | undefined;
   #passedAtMs = -Infinity;
   #isBusy = false;
@@ -34,15 +38,15 @@ export class Cancellation {
     this.#ports = ports;
   }
 
-  /** Forgets earlier passes, when nothing is called off any more. */
+  /** Forgets earlier calls, once nothing is cancelled any more. */
   reset(): void {
     this.#askedAtMs = undefined;
     this.#passedAtMs = -Infinity;
   }
 
   /**
-   * Makes one pass; repeats are harmless. Returns the milliseconds until the next one is due, or undefined when none is
-   * needed.
+   * Withdraws and revokes the cancelled tasks. Idempotent. Returns the milliseconds until the next call is due, or
+   * undefined when none is needed.
    */
   async pursue(): Promise<number | undefined> {
     if (this.#isBusy) return undefined;
@@ -82,7 +86,10 @@ export class Cancellation {
     return inGrace.reduce((least, each) => Math.min(least, leftMs(each)), askAgainMs);
   }
 
-  /** Leaves out the tasks of which a worker says that they go on. No queue and no worker has a replaced task's id. */
+  /**
+   * The tasks that may be waiting in a queue: excludes those that a worker reports as running or replaced. No queue and
+   * no worker has the id of a replaced task.
+   */
   async #mayWait(members: readonly Outstanding[]): Promise<readonly Outstanding[]> {
     const { slots } = this.#driver.run.view.state;
     const running = members.filter(({ slot }) => slotStateAt(slots, slot) === 'Running');

@@ -1,3 +1,5 @@
+// Stops a redundant retry: if an older attempt of a task succeeds after a newer one was published, the older success
+// counts and the newer attempt is withdrawn or revoked.
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import { succeeds } from '#core/workflow/decide/record.ts';
 import { messageIdOf } from '#core/workflow/publish/message.ts';
@@ -8,26 +10,18 @@ import type { Outstanding } from '../run/outstanding.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import { stopAll } from './withdraw.ts';
 
-/**
- * Ends the newer attempt of a task after an older one succeeded. The older success counts, so the newer message is
- * taken back from its queue, or its worker is asked to stop. This is best effort: a result that comes all the same
- * changes nothing.
- */
+/** Best effort: a result of the newer attempt that still arrives changes nothing. */
 export async function endNewerAttempt(
   driver: DrivenRun,
   seen: Observation,
   ports: Pick<RunPorts, 'broker' | 'log'>,
 ): Promise<void> {
   const newer = succeeds(seen) ? newerAttempt(driver, seen) : undefined;
-  // A message in the outbox needs no such request. Once the success is recorded, `OutboxSender` drops it or takes it
-  // back.
+  // A message in the outbox needs no such request. Once the success is recorded, `OutboxSender` drops or withdraws it.
   if (newer !== undefined && !driver.run.outbox.holds(newer.messageId)) await stopAll([newer], ports);
 }
 
-/**
- * Finds the newer attempt in flight. The id of the result may come from a stranger, so there may be no such step or
- * member.
- */
+/** Finds the newer attempt in flight. Anybody can store a result under any id, so the step or member may not exist. */
 function newerAttempt(driver: DrivenRun, { step, member, attempt }: Observation): Outstanding | undefined {
   const { identity, view } = driver.run;
   const { slots, maps } = view.state;

@@ -1,3 +1,5 @@
+// Formats the error message of a task that exceeded a time limit, naming what it was waiting for: a suspension, a
+// missing route, the cache, `maxParallel` or a paused queue.
 import { stepAt } from '#core/canvas/plan.ts';
 import { counted } from '#core/why/why.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
@@ -9,7 +11,7 @@ import { membersInFlight } from '../window/due-attempts.ts';
 
 const suspended = 'the Workflow was suspended';
 
-/** Says why attempts are overdue: what each was waiting for when its limit passed. For one look at a run. */
+/** Create one for each check of a run, because it caches the number of tasks in flight. */
 export class OverdueMessages {
   readonly #run: LiveRun;
   #inFlight: number | undefined;
@@ -18,7 +20,7 @@ export class OverdueMessages {
     this.#run = run;
   }
 
-  /** `sent`: its message, if it has one. Ask before that is taken back. */
+  /** `sent` is the attempt's message, if it has one. Call this before the message is withdrawn. */
   of(overdue: Overdue, sent: Outstanding | undefined): string {
     const { step, member, type, message, limit } = overdue;
     if (type === 'TimeLimitExceeded') return message;
@@ -32,7 +34,10 @@ export class OverdueMessages {
     return `${message}${hintOf(route)}${queue}`;
   }
 
-  /** Undefined for a task that only the window holds back: it waits for a worker like those in its queue. */
+  /**
+   * Why the task was not published. Undefined if only backpressure holds it: then it waits for a worker like the tasks
+   * in its queue.
+   */
   #heldBy(step: number, slot: number): string | undefined {
     const { settings, cache, plan } = this.#run;
     if (settings.suspended) return suspended;

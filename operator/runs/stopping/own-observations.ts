@@ -1,11 +1,10 @@
+// Keeps the checks for cancels and time limits from reporting the same thing twice. A wide run needs many passes to
+// process their observations, and until then its slots are unchanged, so another check would repeat them.
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { LiveRun } from '../run/live-run.ts';
 
-/**
- * Passes observations on to a run, and knows whether it has decided on them. A wide run needs many turns for that. Until
- * then its slots are as before, and another look at them would make the same observations again.
- */
+/** Forwards observations to a run, and knows whether the run has processed them. */
 export class OwnObservations implements DrivenRun {
   readonly run: LiveRun;
   readonly #driver: DrivenRun;
@@ -16,7 +15,7 @@ export class OwnObservations implements DrivenRun {
     this.#driver = driver;
   }
 
-  /** A run decides in the order of arrival, so the last observation stands for all. */
+  /** A run processes observations in order of arrival, so checking the last one is enough. */
   get areDecided(): boolean {
     if (this.#last !== undefined && !this.run.inbox.has(this.#last)) this.#last = undefined;
     return this.#last === undefined;

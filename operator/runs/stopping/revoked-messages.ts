@@ -1,3 +1,6 @@
+// Withdraws the queued message of a task for which a worker stored REVOKED. Celery's workers store that even for a task
+// that waits in a queue which they do not serve, and a worker that starts later might not know of the revoke and run
+// it.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
@@ -10,16 +13,16 @@ import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import { askBack, type AskedBack } from './withdraw.ts';
 
-/**
- * Takes back the messages of tasks for which a worker stored REVOKED. Celery's workers do that also for a task that
- * waits in a queue which they do not serve. A worker that starts later may not know of the revoke, and would run it.
- */
+/** Batches the searches for revoked messages of one engine. */
 export class RevokedMessages {
   readonly #ports: Pick<RunPorts, 'broker' | 'log'>;
   readonly #find: (run48: string) => DrivenRun | undefined;
-  /** Attempts that are revoked during one search of the queues share the next. */
+  /** Attempts that are revoked during one search of the queues share the next search. */
   readonly #next = new Map<string, Outstanding>();
-  /** With RabbitMQ a search tells the workers to revoke, so they store REVOKED again while it runs. */
+  /**
+   * The search in progress for each id. With RabbitMQ a search broadcasts a revoke, so workers store REVOKED again
+   * while it runs.
+   */
   readonly #searches = new Map<string, Promise<ReadonlySet<string>>>();
   #searched: Promise<ReadonlySet<string>> = Promise.resolve(new Set());
 
@@ -29,8 +32,8 @@ export class RevokedMessages {
   }
 
   /**
-   * Takes in a stored REVOKED. Returns the search for its message, or undefined if none is needed. A search gives the ids
-   * of the attempts that a worker had taken already.
+   * Handles a stored REVOKED. Returns the search for its message, or undefined if none is needed. A search resolves to
+   * the ids of the attempts that a worker had already claimed.
    */
   takeBack(id: string, text: string): Promise<ReadonlySet<string>> | undefined {
     const waiting = mayBeUnheld(text) ? this.#waiting(id) : undefined;
@@ -50,7 +53,7 @@ export class RevokedMessages {
     return this.#searched;
   }
 
-  /** The attempt in flight that has this id. One that is called off is left to `Cancellation`. */
+  /** The attempt in flight that has this id. One that is being cancelled is left to `Cancellation`. */
   #waiting(id: string): Outstanding | undefined {
     const fields = decodeTaskId(id);
     const driver = fields === undefined ? undefined : this.#find(fields.run48);
@@ -70,7 +73,10 @@ function takenAmong(all: readonly Outstanding[], { withdrawn, unanswered }: Aske
   return new Set(all.filter((each) => !others.has(each)).map(({ id }) => id));
 }
 
-/** The other reasons, `expired` and `terminated`, come only from the worker that had the message. */
+/**
+ * Whether the task may not have reached any worker. The other reasons, `expired` and `terminated`, come only from the
+ * worker that had the message.
+ */
 function mayBeUnheld(text: string): boolean {
   const stored = decodeResultMeta(text);
   return stored.ok && readError(stored.value.resultText).message === 'revoked';

@@ -1,3 +1,5 @@
+// The timer of one run. It wakes the run when time alone makes something due: a countdown, a retry, a time limit, the
+// deadline, or the end of a cancel's grace period. It also enforces cancels, time limits and suspension.
 import { tickMs } from '#core/workflow/state/slots.ts';
 import { endOverdue } from './bounds.ts';
 import { Cancellation } from './cancellation.ts';
@@ -9,8 +11,8 @@ import type { StoreClock } from '../ports/store-clock.ts';
 import { msUntilDeadline } from '../run/asked-change.ts';
 
 /**
- * The longest single wait. This machine's clock and that of Redis may drift apart, so the time has to be checked now
- * and then.
+ * Maximum duration of one timer. The local clock and that of Redis may drift apart, so the time must be rechecked
+ * periodically.
  */
 const longestMs = 24 * 3_600_000;
 
@@ -19,10 +21,7 @@ export interface AlarmPorts extends Pick<RunPorts, 'broker' | 'log' | 'clock' | 
   readonly storeClock: Pick<StoreClock, 'nowMs'>;
 }
 
-/**
- * Wakes one run when time alone makes something due: a countdown, a retry, a time limit, the deadline, or the end of a
- * cancel's grace period.
- */
+/** `RunDriver` calls this after each series of passes. */
 export class RunAlarm {
   readonly #driver: DrivenRun;
   readonly #ports: AlarmPorts;
@@ -42,12 +41,12 @@ export class RunAlarm {
     this.suspension = new Suspension(driver, ports);
   }
 
-  /** Does what is due by now and sets the alarm for what comes next. */
+  /** Does what is due by now, and sets the timer for what comes next. */
   async attend(): Promise<void> {
     const { state, evaluation } = this.#driver.run.view;
     const isStopping = state.cancelled !== '' || evaluation.isStopping === true;
     if (!isStopping) this.#cancellation.reset();
-    // What is left out needs no alarm: more turns follow, and each pause between them leads here again.
+    // A check that is skipped needs no timer: more passes follow, and each pause between them leads here again.
     const waits = [
       isStopping && this.#ofCancel.areDecided ? await this.#cancellation.pursue() : undefined,
       this.#ofLimits.areDecided ? await endOverdue(this.#ofLimits, this.#ports) : undefined,

@@ -1,19 +1,24 @@
+// Keeps a suspended run's tasks from starting in keyed queues, by setting their parked messages aside until the run is
+// resumed. Other queues need nothing like this, because backpressure leaves only a few of a run's messages there.
 import { errorText } from '#core/base/error-text.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import { byQueue, outstandingOf } from '../run/outstanding.ts';
 
-/** Messages go back by themselves after this time, for example if the run was resumed while no operator ran. */
+/**
+ * Messages that were set aside return by themselves after this time, for example if the run was resumed while no
+ * operator ran.
+ */
 const ASIDE_MS = 30_000;
 const AGAIN_MS = 5_000;
-/** By then the messages are parked that were just sent. */
+/** By then, messages that were just published have been parked. */
 const SORTED_MS = 1_000;
 
-/** Keeps the parked steps of a suspended run from their turns. Other queues have only a few of its messages. */
+/** Renews the set-aside while the run is suspended, and ends it afterwards. */
 export class Suspension {
   readonly #driver: DrivenRun;
   readonly #ports: Pick<RunPorts, 'broker' | 'log' | 'clock'>;
-  /** Undefined while nothing is set aside. */
+  /** When to renew. Undefined while nothing is set aside. */
   #againAtMs: number | undefined;
 
   constructor(driver: DrivenRun, ports: Pick<RunPorts, 'broker' | 'log' | 'clock'>) {
@@ -25,7 +30,10 @@ export class Suspension {
     return this.#isSuspended || this.isResumed;
   }
 
-  /** Whether steps have to go back to their places. New steps of their keys would overtake them. */
+  /**
+   * Whether messages must be returned to their per-key queues. New steps with the same keys would otherwise overtake
+   * them.
+   */
   get isResumed(): boolean {
     return this.#againAtMs !== undefined && !this.#isSuspended;
   }
@@ -56,7 +64,7 @@ export class Suspension {
     return byQueue(outstandingOf(this.#driver).filter(({ slot }) => run.routeOf(slot)?.hasKeyRules === true));
   }
 
-  /** Returns whether the broker has answered. */
+  /** Returns whether the broker responded. */
   async #setAside(forMs: number): Promise<boolean> {
     const { broker, log } = this.#ports;
     try {

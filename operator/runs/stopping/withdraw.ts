@@ -1,3 +1,5 @@
+// Stops a run's tasks whose results nobody needs any more: removes their messages from the outbox or the queue if no
+// worker has claimed them, and revokes the others. All of it is best effort.
 import { errorText } from '#core/base/error-text.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { messageIdOf } from '#core/workflow/publish/message.ts';
@@ -10,19 +12,16 @@ import type { RunPorts } from '../ports/run-ports.ts';
 
 type BrokerPorts = Pick<RunPorts, 'broker' | 'log'>;
 
-/**
- * What became of messages that were to be taken back. A message that is in neither list was already claimed by a
- * worker.
- */
+/** The outcome of withdrawing messages. A message that is in neither list was already claimed by a worker. */
 export interface AskedBack {
   readonly withdrawn: readonly Outstanding[];
-  /** Nobody knows where these messages are: their broker did not answer, or they are being sent just now. */
+  /** Messages whose whereabouts are unknown: their broker did not respond, or they are being sent right now. */
   readonly unanswered: readonly Outstanding[];
 }
 
 /**
- * Takes back messages that no worker has claimed yet, and returns them. This is best effort: a broker's refusal is
- * logged, and its messages stay where they are.
+ * Withdraws the messages that no worker has claimed yet, and returns them. If a broker refuses, that is logged and its
+ * messages stay where they are.
  */
 export async function withdraw(
   outstanding: readonly Outstanding[],
@@ -32,8 +31,8 @@ export async function withdraw(
 }
 
 /**
- * Like `withdraw`, but also returns the messages for which there was no answer. Messages that were not sent yet need no
- * answer from a broker.
+ * Like `withdraw`, but also returns the messages whose fate is unknown. Messages that were not sent yet need no request
+ * to a broker.
  */
 export async function askBack(outstanding: readonly Outstanding[], { broker, log }: BrokerPorts): Promise<AskedBack> {
   const { withheld: withdrawn, leaving: unanswered, sent: asked } = withhold(outstanding);
@@ -52,7 +51,7 @@ export async function askBack(outstanding: readonly Outstanding[], { broker, log
 
 interface Withholding {
   readonly withheld: Outstanding[];
-  /** Messages that are being sent. Nobody can say yet whether the broker gets them. */
+  /** Messages that are being sent. It is not known yet whether the broker gets them. */
   readonly leaving: Outstanding[];
   readonly sent: readonly Outstanding[];
 }
@@ -70,9 +69,7 @@ function withhold(outstanding: readonly Outstanding[]): Withholding {
   };
 }
 
-/**
- * Takes back the messages that wait and asks workers to stop the other tasks, when nobody needs their results any more.
- */
+/** Withdraws the waiting messages, and revokes the other tasks. */
 export async function stopAll(outstanding: readonly Outstanding[], ports: BrokerPorts): Promise<void> {
   const withdrawn = new Set(await withdraw(outstanding, ports));
   const running = outstanding.filter((each) => !withdrawn.has(each)).map(({ messageId }) => messageId);
@@ -80,9 +77,8 @@ export async function stopAll(outstanding: readonly Outstanding[], ports: Broker
 }
 
 /**
- * Does the same for a run that is known only from the store, and looks for its messages in each of these queues.
- * Returns false if it has to be tried again: the outbox holds messages that a broker may have, and a broker did not
- * answer.
+ * Like `stopAll` for a run that is known only from the store. It searches each of `queues` for the messages. Returns
+ * false if it must be retried: the outbox holds messages that a broker may have, and a broker did not respond.
  */
 export async function stopStored(
   { run48 }: RunKey,
@@ -105,7 +101,7 @@ export async function stopStored(
   return ids.size === 0 || (isAnswered && isHeard) || stored.outbox.length === 0;
 }
 
-/** Ids of the messages in the outbox. Nobody knows whether their broker has them. */
+/** The ids of the messages in the outbox. It is unknown whether their broker has them. */
 function leftIds({ outbox }: StoredRun): readonly string[] {
   return outbox.map((text) => outboxMessageOf(text).id);
 }

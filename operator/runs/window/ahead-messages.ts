@@ -1,10 +1,12 @@
+// Limits queue jumping. The next task of a narrow run, such as a chain, may go to the front of a queue that a wide run
+// has filled. This counts those expedited messages, so that they cannot starve the messages behind them.
 import { allowedAhead, slotsForAhead } from '#core/workflow/decide/share-window.ts';
 import type { Part } from './bid.ts';
 
-/** By then a message was taken, or every worker is busy with long tasks. */
+/** After this time a message has been claimed, or every worker is busy with long tasks. */
 const YOUNG_MS = 1_000;
 
-/** A single slot cannot be divided. There, one of the other tasks has its turn after so many that went ahead. */
+/** A single worker slot cannot be divided. There, one ordinary task runs after this many consecutive expedited ones. */
 const MOST_IN_A_ROW = 3;
 
 interface Ahead {
@@ -12,17 +14,17 @@ interface Ahead {
   readonly atMs: number;
 }
 
-/** The messages that went ahead of others and whose tasks have not ended. */
+/** The expedited messages of one queue whose tasks have not ended. */
 export class AheadMessages {
   /** The oldest first. */
   #messages: Ahead[] = [];
-  /** How many went ahead since a task ended that did not. */
+  /** How many messages were expedited since an ordinary task last ended. */
   #inARow = 0;
 
   /**
-   * How many more may follow. All of them together never fill the slots: otherwise, under steady load, each task that
-   * ends would be followed by one that goes ahead, and the messages behind would wait for ever. `isSingle`: the run
-   * has no other task in flight, as a chain.
+   * How many more messages may be expedited. Together they never fill all worker slots: otherwise, under steady load,
+   * each task that ends would be followed by an expedited one, and the messages behind would wait forever. `isSingle`
+   * means that the run has no other task in flight, as in a chain.
    */
   roomFor(isSingle: boolean, slots: number | undefined, nowMs: number): number {
     if (slots === 1 && this.#inARow >= MOST_IN_A_ROW) return 0;
@@ -36,7 +38,9 @@ export class AheadMessages {
     this.#inARow += count;
   }
 
-  /** Notes that `count` tasks of a run have ended, and that at most `stillAhead` of its other ones went ahead. */
+  /**
+   * Records that `count` tasks of a run have ended, and that at most `stillAhead` of its remaining ones were expedited.
+   */
   end(part: Part, count: number, stillAhead: number): void {
     let ended = Math.max(0, this.#messages.filter((message) => message.part === part).length - stillAhead);
     if (count > ended) this.#inARow = 0;

@@ -1,26 +1,28 @@
+// Data types of backpressure: what each team and run holds in a queue, and how many more messages a run wants to
+// publish there. Permits to publish are distributed fairly from these.
 import type { RecentCount } from './recent-count.ts';
 
-/** All runs of a queue that share one part of it. */
+/** The runs that share one fair part of a queue. */
 export interface Team {
   readonly name: string;
-  /** What its runs hold. */
+  /** The permits that its runs hold, in flight or reserved. */
   held: number;
   runs: number;
-  /** Those that hold anything. */
+  /** The number of its runs that hold any permit. */
   busyRuns: number;
 }
 
-/** One run's part in one queue. */
+/** One run's usage of one queue. */
 export interface Part {
   readonly run: string;
   readonly team: Team;
-  /** By priority. */
+  /** The run's requests, by priority. */
   readonly bids: Map<number, Bid>;
-  /** Messages that wait or run. */
+  /** The number of its messages that wait or run. */
   inFlight: number;
-  /** Places that are reserved for it. */
+  /** The number of permits that are reserved for it. */
   allotted: number;
-  /** Within the last second. */
+  /** The tasks that ended within the last second. */
   readonly endedLately: RecentCount;
 }
 
@@ -30,7 +32,7 @@ export interface Bid {
   readonly priority: number;
   /** Attempts that are due and not granted. */
   wanted: number;
-  /** How many of the wanted attempts have a place that is reserved until the run asks for it. */
+  /** How many of the wanted attempts have a permit that is reserved until the run claims it. */
   allotted: number;
   allottedAtMs: number;
 }

@@ -1,3 +1,5 @@
+// Collects the task attempts that a run could publish now, with their routes and priorities, within the run's
+// `maxParallel`. Backpressure then decides how many of them are published.
 import { alikeOf } from '#core/canvas/alike.ts';
 import { stepAt, type TaskStep } from '#core/canvas/plan.ts';
 import { dueWay, stepOfWay } from '#core/workflow/evaluate/due-way.ts';
@@ -20,15 +22,15 @@ export interface DueAttempt {
   readonly member: number;
   readonly route: Route;
   readonly priority: number;
-  /** Its message goes ahead of those that wait in the queue. */
+  /** Whether its message goes to the front of the queue. */
   readonly goesFirst?: boolean;
 }
 
 /** What a run wants to publish now. */
 export interface DueAttempts {
   /**
-   * How many attempts may be published, by queue on the wire and by priority. Includes those that `attempts` does not
-   * list.
+   * How many attempts may be published, by the queue's name on the wire and by priority. Includes those that `attempts`
+   * does not list.
    */
   readonly counts: ReadonlyMap<string, ReadonlyMap<number, number>>;
   /** The most urgent first, then in the order of the canvas. */
@@ -47,7 +49,7 @@ export interface DueAttemptsContext {
   readonly maxParallel?: number | undefined;
 }
 
-/** Finds the attempts that a run may publish, before the window limits them. */
+/** Finds the attempts that a run may publish, before backpressure limits them. */
 export function dueAttemptsOf(view: RunView, { routes, suspended, maxParallel }: DueAttemptsContext): DueAttempts {
   const list = new DueAttemptList(maxParallel === undefined ? Infinity : maxParallel - membersInFlight(view));
   if (!suspended) {
@@ -109,7 +111,7 @@ function addNamed(
   list.add(route.queue, priority, 1);
 }
 
-/** Counts the due attempts of one way (`dueWay`) that the evaluation does not list one by one. */
+/** Counts the due attempts of one routing class (`dueWay`) that the evaluation does not list individually. */
 function addUnnamed(
   list: DueAttemptList,
   view: RunView,
@@ -134,7 +136,7 @@ function taskAt({ plan }: RunView, index: number): TaskStep {
   return step;
 }
 
-/** The tasks that count for the `maxParallel` of a run. */
+/** The number of tasks that count towards the run's `maxParallel`. */
 export function membersInFlight({ plan, state }: RunView): number {
   let count = 0;
   forEachTaskSlot(plan, state.maps, (step, _member, at) => {

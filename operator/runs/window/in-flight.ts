@@ -1,3 +1,5 @@
+// One run's side of backpressure. It tells the engine's limiter what the run has in flight, and obtains permits for the
+// due attempts that the run may publish in a pass.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
@@ -8,7 +10,7 @@ import type { Window } from './window.ts';
 
 type QueueOf = (slot: number) => string | undefined;
 
-/** The places of one queue and priority that a turn has not used yet, and how many of them go ahead. */
+/** The permits for one queue and priority that a pass has not used yet, and how many of them are expedited. */
 interface Grant {
   readonly queue: string;
   readonly priority: number;
@@ -16,13 +18,13 @@ interface Grant {
   ahead: number;
 }
 
-/** One run's part in the window: what it has in flight, and which of its due attempts it may publish. */
+/** The permits of one run. */
 export class InFlight {
   readonly #uid: string;
   readonly #window: Window;
-  /** Granted places whose messages wait for texts from the store, by priority and queue. */
+  /** Granted permits whose messages wait for texts from the store, by priority and queue. */
   #kept = new Map<string, number>();
-  /** The queue of each attempt in flight that went ahead, by its slot. */
+  /** The queue of each expedited attempt in flight, by its slot. */
   readonly #ahead = new Map<number, string>();
 
   constructor(uid: string, window: Window) {
@@ -30,7 +32,7 @@ export class InFlight {
     this.#window = window;
   }
 
-  /** Counts anew what is in flight, after the run was taken over or read again. */
+  /** Recounts what is in flight, after the run was resumed or reloaded. */
   count(plan: Plan, { slots, maps }: RunState, queueOf: QueueOf): void {
     const counts = new Map<string, number>();
     forEachTaskSlot(plan, maps, (_step, _member, at) => {
@@ -42,7 +44,10 @@ export class InFlight {
     this.#window.setInFlight(this.#uid, counts);
   }
 
-  /** Tells the window which attempts a decision ended. Those that no worker answered count as gone. */
+  /**
+   * Releases the permits of the attempts that a decision ended. Those that no worker finished do not count as
+   * throughput.
+   */
   landed({ landed, unanswered }: Pick<Decision, 'landed' | 'unanswered'>, queueOf: QueueOf): void {
     const ended = new Map<string, number>();
     const gone = new Map<string, number>();
@@ -57,7 +62,7 @@ export class InFlight {
     for (const [queue, count] of gone) this.#window.noteGone(this.#uid, queue, count, aheadIn(queue));
   }
 
-  /** The due attempts that there is room for now, at most `most`. */
+  /** Acquires permits, and returns the due attempts that may be published now, at most `maxCount`. */
   granted({ counts, attempts }: DueAttempts, most: number): readonly DueAttempt[] {
     const places = this.#kept;
     this.#kept = new Map();
@@ -84,8 +89,8 @@ export class InFlight {
   }
 
   /**
-   * Keeps the places of granted attempts for the next turn. They are published as soon as the texts that they need are
-   * here.
+   * Keeps the permits of granted attempts for the next pass. They are published as soon as the texts that they need
+   * have been fetched.
    */
   keep(attempts: Iterable<DueAttempt>): void {
     for (const attempt of attempts) {
@@ -95,13 +100,13 @@ export class InFlight {
     }
   }
 
-  /** Gives back the kept places, because the texts do not come soon. */
+  /** Releases the kept permits, because the texts will not arrive soon. */
   letGo(): void {
     this.#giveBack(this.#kept);
     this.#kept.clear();
   }
 
-  /** Gives back the places of attempts that were granted and not published. */
+  /** Releases the permits of attempts that were granted and not published. */
   giveBack(attempts: Iterable<DueAttempt>): void {
     for (const { at, route } of attempts) {
       this.#ahead.delete(at);
@@ -142,7 +147,7 @@ function keyOf({ route, priority }: DueAttempt): string {
   return `${priority}/${route.queue}`;
 }
 
-/** The due attempts by queue and priority, without those that already have a place. */
+/** The due attempts by queue and priority, excluding those that already have a permit. */
 function withoutPlaced(counts: DueAttempts['counts'], places: ReadonlyMap<string, number>): DueAttempts['counts'] {
   if (places.size === 0) return counts;
   const less = (queue: string, priority: number, count: number): number =>

@@ -1,7 +1,9 @@
-/** Events are counted in slices, so the sum is exact to one of them. */
+// A sliding-window counter. Backpressure uses it to measure how many tasks workers have finished recently.
+
+/** Events are counted in buckets, so the window is accurate to one bucket. */
 const slices = 10;
 
-/** How often something happened within the last 100 ms, or another time. */
+/** Counts the events of the last `withinMs` milliseconds (default: 100). */
 export class RecentCount {
   readonly #sliceMs: number;
   readonly #counts = new Array<number>(slices).fill(0);
@@ -25,7 +27,7 @@ export class RecentCount {
 
   #forget(nowMs: number): void {
     const slice = Math.floor(nowMs / this.#sliceMs);
-    // If the clock was set back, events count in the latest slice. Nothing is forgotten until it has caught up.
+    // If the clock was set back, events count in the latest bucket. Nothing expires until the clock has caught up.
     const steps = Math.min(slices, slice - this.#slice);
     for (let step = 1; step <= steps; step += 1) {
       const at = (this.#slice + step) % slices;

@@ -1,11 +1,14 @@
+// Estimates how long the tasks of each run take in one queue, so that backpressure can expedite runs with short tasks.
+// Workers do not report when a short task begins, so this simulates the queue: they take messages from its front
+// whenever they have a free slot.
 import type { Part } from './bid.ts';
 
-/** How much the latest task counts in the usual length of its run's tasks. */
+/** The weight of the latest task in the moving average of its run's durations. */
 const WEIGHT_OF_LATEST = 0.25;
-/** Tasks are short beside others that take more than this many times as long. */
+/** Tasks count as short beside others that take more than this many times as long. */
 const SHORT_BY = 2;
 
-/** Messages of one run that follow each other in the queue. */
+/** Consecutive messages of one run in the queue. */
 interface Stretch {
   readonly part: Part;
   count: number;
@@ -16,22 +19,19 @@ interface Running {
   readonly sinceMs: number;
 }
 
-/**
- * Estimates how long the tasks of each run take. Workers do not report when a short task begins. But they take messages
- * from the front of the queue as soon as they have room, so the order of the messages says it.
- */
+/** A model of one queue's waiting and running tasks. */
 export class TaskLengths {
   readonly #usualMs = new WeakMap<Part, number>();
   #waiting: Stretch[] = [];
   /** The oldest first. */
   readonly #running: Running[] = [];
 
-  /** Notes messages at the back of the queue. */
+  /** Records messages at the back of the queue. */
   add(part: Part, count: number): void {
     this.#waiting.push({ part, count });
   }
 
-  /** Notes that `count` of the messages that were just added went to the front instead. */
+  /** Records that `count` of the messages that were just added went to the front instead. */
   moveAhead(part: Part, count: number): void {
     const last = this.#waiting.at(-1);
     if (count === 0 || last?.part !== part || last.count < count) return;
@@ -40,7 +40,7 @@ export class TaskLengths {
     this.#waiting.unshift({ part, count });
   }
 
-  /** Lets the first messages begin, as far as the workers have room. */
+  /** Assumes that the first messages have started, as far as the workers have free slots. */
   begin(slots: number, nowMs: number): void {
     for (let first = this.#waiting[0]; first !== undefined && this.#running.length < slots; first = this.#waiting[0]) {
       this.#running.push({ part: first.part, sinceMs: nowMs });
@@ -49,7 +49,7 @@ export class TaskLengths {
     }
   }
 
-  /** Removes the run's oldest messages. `endedAtMs`: when workers finished them, if they did. */
+  /** Removes the run's oldest messages. `endedAtMs` is when workers finished them, if they did. */
   remove(part: Part, count: number, endedAtMs?: number): void {
     let left = count;
     for (let at = 0; left > 0 && at < this.#running.length;) {
@@ -72,7 +72,7 @@ export class TaskLengths {
   /** Whether the run's tasks are much shorter than those that occupy the workers. True until one of them has ended. */
   mayBeShort(part: Part, nowMs: number): boolean {
     const ownMs = this.#usualMs.get(part);
-    // Not the oldest: a single task of hours does not make all others short.
+    // Compare with the first quartile, not the oldest: a single task of hours must not make all others short.
     const old = this.#running[Math.floor(this.#running.length / 4)];
     if (ownMs === undefined || old === undefined) return true;
     return ownMs * SHORT_BY < Math.max(nowMs - old.sinceMs, this.#usualMs.get(old.part) ?? 0);

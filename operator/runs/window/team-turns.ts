@@ -1,11 +1,13 @@
+// Two-level fair scheduling for one queue and priority: permits to publish are divided equally among teams, and then
+// equally among the runs of each team.
 import { shareFairly } from '#core/workflow/decide/share-window.ts';
 import { heldBy, type Bid, type Part, type Team } from './bid.ts';
 import { TurnRing } from './turn-ring.ts';
 
-/** How many teams, and how many runs of each, are compared at a time. The others have their turn later. */
+/** Maximum number of teams, and of runs per team, that are compared at a time. The others are served later. */
 const MOST_COMPARED = 64;
 
-/** The runs that wait for places at one priority. Teams get equal shares, and so do the runs of each team. */
+/** The runs that wait for permits, in round-robin order by team. */
 export class TeamTurns {
   readonly #teams = new TurnRing<Team>();
   readonly #bids = new Map<Team, TurnRing<Bid>>();
@@ -14,7 +16,7 @@ export class TeamTurns {
     return this.#bids.size === 0;
   }
 
-  /** Adds a run. One that is already here keeps its place. */
+  /** Adds a run. One that is already here keeps its position. */
   join(bid: Bid): void {
     const { team } = bid.part;
     const bids = this.#bids.get(team) ?? new TurnRing<Bid>();
@@ -33,7 +35,8 @@ export class TeamTurns {
   }
 
   /**
-   * Divides places among those whose turn it is. Each of them counts as served. Default of `mayHave`: everybody.
+   * Divides permits among the next teams and runs in round-robin order, and marks them as served. `mayHave` restricts
+   * which runs are eligible (default: all).
    */
   share(places: number, mayHave = (_part: Part): boolean => true): readonly (readonly [bid: Bid, share: number])[] {
     const wantedBy = ({ wanted, allotted, part }: Bid): number => (mayHave(part) ? wanted - allotted : 0);
@@ -61,7 +64,7 @@ export class TeamTurns {
     });
   }
 
-  /** Notes that a run had its turn. */
+  /** Marks a run as served. */
   serve(bid: Bid): void {
     this.#bids.get(bid.part.team)?.serve(bid);
   }

@@ -1,11 +1,12 @@
+// A round-robin order in which a newcomer is served before those that were already served in the current round. So a
+// small run never waits for a large run to be served a second time.
+
 /**
- * Serves everyone who waits once in each round. A newcomer is served in the current round, before those who already had
- * their turn in it. So a small run never waits for a large run's second turn. A round admits at most one newcomer more
- * than there were members when it began. So every round ends, and no number of arrivals keeps an earlier member
- * waiting.
+ * Serves every member once per round. A round admits at most one newcomer more than there were members when it began.
+ * So every round ends, and no number of arrivals can starve an earlier member.
  */
 export class TurnRing<T> {
-  /** Members that still have a turn in the current round. A set keeps them in the order of their turns. */
+  /** The members that are still to be served in the current round, in order. */
   #now = new Set<T>();
   #next = new Set<T>();
   #mayStillJoin = 0;
@@ -14,7 +15,7 @@ export class TurnRing<T> {
     return this.#now.size + this.#next.size;
   }
 
-  /** Adds a member. One that is already here keeps its place. */
+  /** Adds a member. One that is already here keeps its position. */
   join(one: T): void {
     if (this.#now.has(one) || this.#next.has(one)) return;
     if (this.size === 0) this.#mayStillJoin = 3;
@@ -29,7 +30,7 @@ export class TurnRing<T> {
     if (!this.#now.delete(one)) this.#next.delete(one);
   }
 
-  /** The next members to be served, at most `most`. */
+  /** The next members to be served, at most `maxCount`. */
   first(most: number): readonly T[] {
     const found: T[] = [];
     for (const part of [this.#now, this.#next]) {
@@ -42,8 +43,8 @@ export class TurnRing<T> {
   }
 
   /**
-   * Notes that a member had its turn, and moves it to the end. It may have had one in this round already: the round
-   * cannot end while a member is passed over because it holds more than the others.
+   * Marks a member as served, and moves it to the end. It may have been served in this round already: the round cannot
+   * end while a member is skipped because it holds more than the others.
    */
   serve(one: T): void {
     if (this.#now.size === 0) {

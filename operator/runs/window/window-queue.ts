@@ -1,3 +1,5 @@
+// Backpressure for one queue. It tracks how many messages wait there, and divides the free capacity among the runs as
+// permits to publish: by priority, then fairly by team and run. Narrow runs may be expedited past wide ones.
 import {
   allowedAhead,
   allowedUnclaimed,
@@ -15,12 +17,15 @@ import { TeamTurns } from './team-turns.ts';
 /** All priorities, the most urgent first. */
 const priorities = [9, 8, 7, 6, 5, 4, 3, 2, 1, 0] as const;
 
-/** How many messages of others may wait that runs of this engine overtake. A reading of the broker may also be late. */
+/**
+ * Maximum number of waiting messages from other senders that this engine's runs may overtake. It also allows for a late
+ * reading of the broker.
+ */
 const MOST_STRANGERS = 16;
-/** So many parked tasks without a key are not those of a wide run. */
+/** Up to this many parked tasks without a key are not taken for those of a wide run. */
 const FEW_KEYLESS = 16;
 
-/** Tasks are long if fewer than those that wait end within this time. */
+/** Tasks count as long if fewer end within this time than are waiting. */
 const SLOW_MS = 1_000;
 
 interface Now {
@@ -28,7 +33,7 @@ interface Now {
   readonly nowMs: number;
 }
 
-/** One queue as the window sees it: how full it is, which runs wait, and whose turn it is. */
+/** The backpressure state of one queue: how full it is, which runs wait, and which is served next. */
 export class WindowQueue {
   readonly #turns = new Map<number, TeamTurns>();
   readonly #teams = new Map<string, Team>();
@@ -36,7 +41,7 @@ export class WindowQueue {
   readonly #endedLately = new RecentCount(SLOW_MS);
   readonly #ahead = new AheadMessages();
   readonly #lengths = new TaskLengths();
-  /** Bids with reserved places, in the order in which they got them. */
+  /** The bids with reserved permits, in the order in which they got them. */
   readonly #kept = new Set<Bid>();
   #allotted = 0;
   #inFlight = 0;
@@ -48,7 +53,7 @@ export class WindowQueue {
   #waiting: number | undefined;
   #grantedSince = 0;
   #grantedBefore = 0;
-  /** How many tasks ran at the last reading, if messages waited then. */
+  /** How many tasks were running at the last reading, if messages were waiting then. */
   #mostAtWork = Infinity;
   /** Present for a queue with `perKey` or `unique`. */
   lines: LinesFacts | undefined;
@@ -58,17 +63,17 @@ export class WindowQueue {
     return this.#held;
   }
 
-  /** Whether no run has a part here. */
+  /** Whether no run uses this queue. */
   get isIdle(): boolean {
     return this.#teams.size === 0;
   }
 
-  /** Whether any run waits for places, or has reserved places that it has not taken. */
+  /** Whether any run waits for permits, or has reserved permits that it has not taken. */
   get isWatched(): boolean {
     return this.#held > 0;
   }
 
-  /** A part for a run of this team. */
+  /** Creates the usage record of a run in this team. */
   partOf(run: string, teamName: string): Part {
     const team = this.#teams.get(teamName) ?? { name: teamName, held: 0, runs: 0, busyRuns: 0 };
     this.#teams.set(teamName, team);
@@ -93,7 +98,7 @@ export class WindowQueue {
     else turns.leave(bid);
   }
 
-  /** Grants the run its reserved places, at most `most`. */
+  /** Grants the run its reserved permits, at most `maxCount`. */
   grant(bid: Bid, most: number): number {
     const granted = Math.min(bid.allotted, most);
     this.#keep(bid, bid.allotted - granted);
@@ -104,9 +109,9 @@ export class WindowQueue {
     return granted;
   }
 
-  /** How many messages of the `count` that were just granted go ahead of those that wait. */
+  /** How many of the `count` messages that were just granted go to the front of the queue. */
   grantAhead(part: Part, count: number, { slots, nowMs }: Now): number {
-    // It would overtake the earlier messages of its own key.
+    // In a keyed queue, an expedited message would overtake earlier messages with the same key.
     if (this.lines !== undefined) return 0;
     const facts = this.#facts({ slots, nowMs });
     const hasStrangers = (this.#waiting ?? 0) > this.#inFlight + facts.endedLately + MOST_STRANGERS;
@@ -119,8 +124,8 @@ export class WindowQueue {
   }
 
   /**
-   * Corrects the number of a run's messages in the queue or at workers. At most `stillAhead` of them went ahead.
-   * `endedAtMs`: there are fewer because workers have finished them.
+   * Adjusts the number of a run's messages in the queue or at workers. At most `stillAhead` of them were expedited.
+   * `endedAtMs` is set if there are fewer because workers have finished them.
    */
   change(part: Part, by: number, stillAhead = Infinity, endedAtMs?: number): void {
     const inFlight = Math.max(0, part.inFlight + by);
@@ -131,7 +136,7 @@ export class WindowQueue {
     if (by < 0) this.#ahead.end(part, -by, Math.min(inFlight, stillAhead));
   }
 
-  /** Notes that workers have just finished `count` tasks. They will soon claim as many again. */
+  /** Records that workers have just finished `count` tasks. They will soon claim as many again. */
   noteEnded(part: Part, count: number, { slots, nowMs }: Now): void {
     this.#lengths.begin(this.#usable(slots), nowMs);
     this.#ended.add(count, nowMs);
@@ -139,7 +144,7 @@ export class WindowQueue {
     part.endedLately.add(count, nowMs);
   }
 
-  /** Takes in a reading of the broker. It may or may not include what was granted while the reading was under way. */
+  /** Records a reading of the broker. It may or may not include what was granted while the reading was in progress. */
   noteWaiting(waiting: number): void {
     this.#waiting = waiting;
     this.#mostAtWork = waiting === 0 ? Infinity : Math.max(1, this.#inFlight - waiting);
@@ -147,7 +152,7 @@ export class WindowQueue {
     this.#grantedSince = 0;
   }
 
-  /** Reserves the free room for the runs whose turn it is, and returns their bids. */
+  /** Reserves the free capacity for the runs that are served next, and returns their bids. */
   deal({ slots, nowMs }: Now): readonly Bid[] {
     this.#lengths.begin(this.#usable(slots), nowMs);
     if (this.#held === 0) return [];
@@ -160,8 +165,8 @@ export class WindowQueue {
       if (places <= 0) break;
       for (const [bid, share] of turns.share(places)) dealt.push(this.#reserve(bid, share, nowMs));
     }
-    // Runs that have little to do need not wait until a wide one leaves room. While nobody takes messages, as when all
-    // workers have long tasks, only so many go beyond the window, however many runs there are.
+    // Narrow runs need not wait until a wide one frees capacity. While nobody takes messages, as when all workers have
+    // long tasks, only a fixed number may exceed the limit, however many runs there are.
     const most = allowedAhead(slots);
     const places = Math.min(this.#ahead.roomFor(true, this.#usable(slots), nowMs) - this.#allotted, room() + most);
     const urgent = places > 0 ? open.find(({ isEmpty }) => !isEmpty) : undefined;
@@ -173,12 +178,12 @@ export class WindowQueue {
   }
 
   /**
-   * Takes back places that were reserved by `beforeMs` and not taken. Such a run is passed over until it asks again. A run
-   * that was not told of its places keeps them, because it has no reason to ask.
+   * Reclaims the permits that were reserved by `beforeMs` and not taken. Such a run is skipped until it requests again.
+   * A run that has not been notified of its permits keeps them, because it has no reason to request.
    */
   takeBack(beforeMs: number, untold: ReadonlySet<Bid>): void {
     for (const bid of this.#kept) {
-      // Bids are in the order in which they got places, so all further ones are newer.
+      // Bids are in the order in which they got permits, so all further ones are newer.
       if (bid.allottedAtMs > beforeMs) break;
       if (untold.has(bid)) continue;
       this.#keep(bid, 0);
@@ -200,7 +205,7 @@ export class WindowQueue {
       }
     };
     const known = { ...lines, unsorted: lines.unsorted + this.#grantedSince + this.#grantedBefore };
-    // A wide run without keys gains no turns, and would stand in front of all other tasks without one.
+    // A wide run without keys gains nothing from round-robin by key, and would block all other tasks without a key.
     share(roomInLines(facts, lines.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known));
     const usual = (now.slots ?? 0) + allowedUnclaimed(facts);
     const hasLittle = (part: Part): boolean => heldBy(part) < usual;
@@ -209,8 +214,8 @@ export class WindowQueue {
   }
 
   /**
-   * The slots that this queue really gets. Its limits, or other queues of the same pools, may leave it a few of them. If
-   * half of all slots could go ahead then, the messages behind would never begin.
+   * The worker slots that this queue really gets. Its limits, or other queues of the same pools, may leave it only a
+   * few. If half of all slots could then be expedited, the messages behind would never start.
    */
   #usable(slots = 0): number {
     return Math.min(slots, this.#mostAtWork);
@@ -223,8 +228,9 @@ export class WindowQueue {
   }
 
   /**
-   * Whether a run has little beside others, or its tasks are short and those of the others take long. Among runs with
-   * equally long tasks none may go ahead for that: it would stay at the front, and get more than its share.
+   * Whether a run may be expedited: it holds little compared with others, or its tasks are short and theirs are long.
+   * Among runs with equally long tasks none qualifies by duration: it would stay at the front, and get more than its
+   * fair part.
    */
   #isBehind(part: Part, { slots = 0, nowMs }: Now): boolean {
     const { team, inFlight } = part;

@@ -1,11 +1,13 @@
+// Backpressure for the tasks of Workflows: keeps only a few messages waiting in each broker queue, and holds the other
+// due tasks in the operator. That way runs share a queue fairly, and a wide map cannot block a short chain.
 import type { LinesFacts } from '#core/workflow/decide/share-window.ts';
 import type { Clock } from '../ports/run-ports.ts';
 import type { Bid, Part } from './bid.ts';
 import { WindowQueue } from './window-queue.ts';
 
-/** While attempts are held back, the window looks for room this often, because workers come and go without notice. */
+/** While attempts are held back, capacity is rechecked at this interval, because workers come and go without notice. */
 const lookAgainMs = 100;
-/** How long places stay reserved for a run that was told about them. */
+/** How long permits stay reserved for a run that was notified of them. */
 const keptForMs = 250;
 
 /** The priority of a task that names none: on Redis, Celery's messages without one are served first. */
@@ -18,7 +20,7 @@ export interface WindowOptions {
    * no worker is known.
    */
   readonly capacityOf: (queue: string) => number | undefined;
-  /** Called with runs that have places now. Each of them should soon ask for its grants. */
+  /** Called with the runs that now have permits. Each of them should soon request its grants. */
   readonly onRoom: (runs: readonly string[]) => void;
 }
 
@@ -34,9 +36,9 @@ interface Leaving {
 }
 
 /**
- * Decides how many due attempts may be published now. Each engine has one window for all its runs. A run says what it
- * wants and takes its grants right after; it is told when there are places for it later. Queues are identified by their
- * names on the wire.
+ * Decides how many due attempts may be published now. Each engine has one instance for all its runs. A run calls
+ * `request` and then `grant`; it is notified when permits become available later. Queues are identified by their names
+ * on the wire.
  */
 export class Window {
   readonly #options: WindowOptions;
@@ -53,7 +55,7 @@ export class Window {
     this.#options = options;
   }
 
-  /** Says whose run it is. Teams get equal shares of each queue. Runs without a team share one. */
+  /** Assigns a run to a team. Teams get equal parts of each queue. Runs without a team share one part. */
   assign(run: string, team: string): void {
     this.#teams.set(run, team);
   }
@@ -72,8 +74,8 @@ export class Window {
   }
 
   /**
-   * Returns how many attempts the run may publish now, at most `most`. They count as published unless they are given
-   * back.
+   * Returns how many attempts the run may publish now, at most `maxCount`. They count as published unless their permits
+   * are released.
    */
   grant(run: string, queueName: string, priority: number, most: number): number {
     const part = this.#runs.get(run)?.get(queueName);
@@ -82,21 +84,27 @@ export class Window {
     return this.#queueOf(queueName).grant(bid, most);
   }
 
-  /** How many messages of the `count` that were just granted go ahead of those that wait in the queue. */
+  /** How many of the `count` messages that were just granted go to the front of the queue. */
   grantAhead(run: string, queueName: string, count: number): number {
     const part = this.#runs.get(run)?.get(queueName);
     if (part === undefined || count === 0) return 0;
     return this.#queueOf(queueName).grantAhead(part, count, this.#now(queueName));
   }
 
-  /** Gives back places of attempts that were granted and not published, for example because the store refused. */
+  /**
+   * Releases the permits of attempts that were granted and not published, for example because the store refused the
+   * write.
+   */
   giveBack(run: string, queueName: string, count: number): void {
     if (!this.#runs.has(run)) return;
     this.#change(run, queueName, -count);
     this.#dealSoon();
   }
 
-  /** Sets what a run has in flight, by queue: when it is taken over, and whenever it was read from the store again. */
+  /**
+   * Sets what a run has in flight, by queue. Call it when the run is resumed, and whenever it was reloaded from the
+   * store.
+   */
   setInFlight(run: string, counts: ReadonlyMap<string, number>): void {
     for (const [queueName, part] of this.#runs.get(run) ?? []) {
       if (!counts.has(queueName)) this.#change(run, queueName, -part.inFlight);
@@ -107,8 +115,8 @@ export class Window {
   }
 
   /**
-   * Notes that workers finished tasks of the run. As many messages may then wait as workers finished lately, if that is
-   * more than usual. `stillAhead`: how many of the run's other tasks in flight went ahead.
+   * Records that workers finished tasks of the run. As many messages may then wait as workers finished recently, if
+   * that exceeds the normal limit. `stillAhead` is how many of the run's other tasks in flight were expedited.
    */
   noteEnded(run: string, queueName: string, count: number, stillAhead = 0): void {
     const now = this.#now(queueName);
@@ -117,19 +125,19 @@ export class Window {
   }
 
   /**
-   * Notes that messages of the run were taken back or lost. This makes room for others, but does not show how fast
-   * workers are.
+   * Records that messages of the run were withdrawn or lost. This frees capacity for others, but does not count as
+   * throughput.
    */
   noteGone(run: string, queueName: string, count: number, stillAhead = 0): void {
     this.#leave(run, queueName, count, { stillAhead });
   }
 
-  /** Takes in a reading of the broker: the messages in a queue that no worker has claimed and that wait for no key. */
+  /** Records a reading of the broker: the messages in a queue that no worker has claimed and that wait for no key. */
   noteWaiting(queueName: string, waiting: number): void {
     this.#queues.get(queueName)?.noteWaiting(waiting);
   }
 
-  /** Takes in all queues with `perKey` or `unique`. */
+  /** Sets the facts about all keyed queues (`perKey` or `unique`). */
   noteLines(lines: ReadonlyMap<string, LinesFacts>): void {
     for (const name of new Set([...this.#lines.keys(), ...lines.keys()])) {
       const queue = this.#queues.get(name);
@@ -182,8 +190,8 @@ export class Window {
   }
 
   /**
-   * Reserves places and tells the runs about them, once for everything that happens at this moment. A run that has
-   * already taken its places is not told.
+   * Reserves permits and notifies the runs, once for everything that happens in this tick. A run that has already taken
+   * its permits is not notified.
    */
   #dealSoon(): void {
     if (this.#isTelling || this.#isClosed) return;

@@ -1,3 +1,5 @@
+// Computes the identity of a task call, `<id>.<retries>#<digest>`. RabbitMQ may deliver a message more than once, and
+// workers recognize the copies by this identity (`calls.lua`).
 import { createHash } from 'node:crypto';
 import { stringOf } from '#core/base/json-fields.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
@@ -6,14 +8,14 @@ import { beatSendingHeader, sentAgainHeader } from '#core/celery/task-message.ts
 import { decompressedText } from '../../../compression/decompress.ts';
 import { messageId } from '../../message-text.ts';
 
-/** Together with the body, these headers tell a task from its replacement, which has the same id and retries. */
+/** Together with the body, these headers distinguish a task from its replacement, which has the same id and retries. */
 export const tellingHeaders: readonly string[] = ['task', 'parent_id', 'replaced_task_nesting', 'eta'];
 
-/** By what the copies of a message are known (`calls.lua`). */
+/** The identity that all copies of a message share. */
 export interface Call {
   readonly id: string;
   readonly call: string;
-  /** Differs each time that a beat sends this message. */
+  /** Differs each time that a Celery beat sends this message. */
   readonly sending: string | undefined;
 }
 
@@ -29,7 +31,7 @@ export function callOf(text: string, otherwise: string): Call {
   const id = (stringOf(headers['id']) ?? messageId(text) ?? otherwise).toWellFormed();
   const digest = createHash('sha256').update(pythonRepr(tellingHeaders.map((name) => headers[name])));
   digest.update(contentOf(stringOf(body) ?? '', stringOf(headers['compression'])));
-  // A dead letter that is sent again is another call.
+  // A dead letter that is sent again is a new call.
   if (sentAgainHeader in headers) digest.update(pythonRepr(headers[sentAgainHeader]));
   const call = `${id}.${Math.trunc(Number(headers['retries'])) || 0}#${digest.digest('hex').slice(0, 16)}`;
   return { id, call, sending: stringOf(headers[beatSendingHeader])?.toWellFormed() };
@@ -44,7 +46,7 @@ function envelopeIn(text: string): Envelope {
   }
 }
 
-/** A Celery worker sees only the decompressed body, and passes that on. */
+/** Hash the decompressed body, because a Celery worker sees and republishes only that. */
 function contentOf(base64: string, compression: string | undefined): Buffer | string {
   const bytes = Buffer.from(base64, 'base64');
   return (compression === undefined ? undefined : decompressedText(compression, bytes)) ?? bytes;

@@ -27,9 +27,10 @@ local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 
--- Ends the tag of a message that RabbitMQ no longer has, in a book that does not return all (`returned-by-rabbit.ts`).
+-- The suffix of the tag of a message that RabbitMQ no longer has, in an in-flight record without `bookReturns`
+-- (`returned-by-rabbit.ts`).
 local RELEASED = '!'
--- Only the key of a call that nobody ever takes again lasts so long: a week. As a text it need not be formatted.
+-- One week. Only the key of a call that nobody ever claims again lasts that long. As a string it needs no formatting.
 local HELD_SECONDS = '604800'
 
 local time
@@ -38,11 +39,11 @@ local function serverTime()
   return time
 end
 
--- Whole seconds: Redis would parse every fraction in a small sorted set for each member that it adds.
+-- Whole seconds, because Redis would parse every fractional score of a small sorted set for each member that it adds.
 local function now() return request.now or serverTime()[1] end
 
--- Like `redis.call`. After a refusal it calls `allow`, a function for a full Redis, and tries again. So a plain task pays
--- no command for that while there is memory.
+-- Like `redis.call`, but if a full Redis refuses the write, it calls `allow` and retries. So an ordinary task needs no
+-- extra command while there is memory.
 local function callOrAllow(allow, ...)
   local reply = redis.pcall(...)
   if type(reply) ~= 'table' or not reply.err then return reply end
@@ -65,7 +66,8 @@ local function says(state, way) return state.isHeld and string.find(state.ways, 
 
 local function isOwn(state, message) return state.tag == message.tag and state.book == book end
 
--- Nil if nobody has the call. `Book` if it would come back from its book after a death, otherwise `RabbitMQ`.
+-- Returns where a held call would be requeued from after a death: `Book` for its in-flight record, otherwise
+-- `RabbitMQ`. Nil if no worker holds the call.
 local function keeperOf(state)
   if not state.isHeld then return nil end
   if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
@@ -78,7 +80,7 @@ local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (wor
   .. '\n' .. book .. '\n'
 
 local function noteHeld(message)
-  -- Only the book has a message that was parked.
+  -- A message that was parked exists only in the in-flight record, no longer in RabbitMQ.
   local isReturned = message.isLined and not worker.bookReturns
   local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
   redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)

@@ -1,6 +1,7 @@
--- The part of `take.lua` and `park.lua` that tells the copy of a message from a new call.
+-- Part of `take.lua` and `park.lua`: decides whether a delivery from RabbitMQ is a new call, or a copy of a message
+-- that a worker holds or has finished. A copy must not run a second time.
 
--- For so long a delivery is compared with the copies that have begun.
+-- How long Redis remembers that a copy of a call has started, so that other deliveries can be checked against it.
 local COPIES_SECONDS = 600
 local SENDING_SECONDS = 86400
 
@@ -13,7 +14,7 @@ local function isSecondSending(message)
   return not redis.call('SET', key, message.sending, 'NX', 'EX', SENDING_SECONDS) and redis.call('GET', key) ~= message.sending
 end
 
--- A result counts only for a worker that stores it last: the one that asks, or the one that had the call.
+-- A result proves the end only if a worker that stores it last is involved: the caller, or the one that held the call.
 local function hasFinalResult(message, state)
   if not (worker.resultIsLast or says(state, 'resultIsLast')) then return false end
   local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
@@ -46,6 +47,6 @@ local function noteCopyBegun(message)
   redis.call('DEL', lossKeyOf(message))
   redis.call('INCR', copiesKeyOf(message))
   redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
-  -- For the workers that begin first deliveries without asking (`record.lua`).
+  -- This key is for the workers that start first deliveries without calling Redis (`record.lua`).
   redis.call('SET', prefix .. 'LAST_COPY_KEY', table.concat(serverTime(), '.'), 'EX', COPIES_SECONDS)
 end

@@ -1,16 +1,20 @@
--- Notes that a worker is done with messages. `calls.lua` has the keys and `worker`.
+-- Records in Redis that a worker has finished with RabbitMQ messages, so that a redelivered copy of an ended task is
+-- dropped. `calls.lua` describes the keys and `worker`.
 --
---   message.overSeconds  for how long a copy must not run. 0: the task is not over, and whoever gets the message runs it
---   message.leavesBook   optional: its entry is to be removed. Otherwise another script does that, or has done it
---   message.call         absent for an entry of which the worker knows nothing
--- If the text of a message is not empty, the operator sends it to RabbitMQ.
+-- - message.overSeconds: how long a copy must not run. 0 means that the task has not ended, and whoever gets the
+--   message runs it.
+-- - message.leavesBook: optional. Remove its entry from the in-flight record. Otherwise another script does that, or
+--   has done it.
+-- - message.call: absent for an entry of which the worker knows nothing.
+-- If the text of a message is not empty, the operator publishes it to RabbitMQ.
 
 --include calls.lua
 
--- Until then the worker has heard that the book no longer has the message, and `keep.lua` is not asked about it.
+-- Within this time the worker has learned that its in-flight record no longer has the message, and does not pass it to
+-- `keep.lua`.
 local FREE_SECONDS = 600
 
--- A copy that waits may be looked at late, if its worker is busy.
+-- A waiting copy may be checked late, if its worker is busy.
 local AWAITED_SECONDS = 3600
 
 local function write(message, seconds, ...)
@@ -21,7 +25,8 @@ end
 
 local function noteFinished(message)
   local seconds = message.overSeconds
-  -- Nearly always the call was this worker's, so one command writes and reads. Anything else is put right after it.
+  -- The call nearly always belongs to this worker, so one command writes and reads. The other cases are corrected
+  -- below.
   local text = write(message, seconds, 'GET')
   if text == heldHere .. message.tag then return older.noteFinished(message, seconds > 0) end
   local before = stateIn(text)

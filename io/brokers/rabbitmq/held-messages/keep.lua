@@ -1,13 +1,13 @@
--- Enters messages of running tasks that the book lacks, because Redis has lost data. `calls.lua` has the keys and
--- `worker`; the texts are the book's entries.
+-- Restores the messages of running tasks to a worker's in-flight record (`book`), after Redis has lost data. Only for
+-- RabbitMQ. `calls.lua` describes the keys and `worker`. The texts are the entries for the record.
 --
---   request.canStop     the worker stops a task that another one has begun. Otherwise both are recorded
---   message.queue
---   message.isLined     see `take.lua`
---   message.isReleased  RabbitMQ no longer has it, which its tag in the book is to say
---   message.isReleasing the same, and only from now on: it is entered whatever has happened to it
+-- - request.canStop: the worker stops a task that another worker has started. Otherwise both are recorded.
+-- - message.queue
+-- - message.isLined: see `take.lua`.
+-- - message.isReleased: RabbitMQ no longer has the message, and its tag in the record must say so.
+-- - message.isReleasing: the same, starting now. It is recorded whatever has happened to it.
 --
--- Returns a JSON list that says for each message whether it is in the book. If not, the operator has returned it, or
+-- Returns a JSON list that says for each message whether it is in the record. If not, the operator has requeued it, or
 -- another worker runs it.
 
 --include ../../queue-rules.lua
@@ -20,7 +20,8 @@ local function keep(message, entry)
   local state = stateIn(redis.call('GET', keyOf(message)))
   local wasUnreleased = isReleased and redis.call('HDEL', book, message.tag) == 1
   if wasUnreleased then redis.call('ZREM', index, message.tag) end
-  -- A loss of data would have taken the key of the call as well. Tags of some books repeat, so an end may be an old one.
+  -- A data loss would have removed the call's key too. Tags repeat in some records, so a recorded end may be an old
+  -- one.
   local isReturned = isOwn(state, message) and (state.isHeld or request.canStop)
   local isOthers = keeperOf(state) or older.verdictOf(message)
   if not (wasUnreleased or message.isReleasing) and (isReturned or (isOthers and request.canStop)) then return false end

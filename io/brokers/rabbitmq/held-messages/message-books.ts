@@ -1,3 +1,6 @@
+// Records in Redis which RabbitMQ messages a TypeScript worker holds, since RabbitMQ cannot report that. Each delivery
+// gets a verdict before its task starts, so that a redelivered copy does not run twice. It wraps the Lua scripts of
+// this folder.
 import type { Redis } from 'ioredis';
 import { entries, objectOf } from '#core/base/json-span.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
@@ -17,25 +20,25 @@ const [take, finish, keep] = [
 
 /** For how many seconds after the end of a task a copy of its message is dropped. */
 export const overSeconds = {
-  /** The task is not over: its message has gone elsewhere. */
+  /** The task has not ended: its message was passed on. */
   notOver: 0,
   usual: 10,
-  /** No result proves that it is over. */
+  /** No result proves that the task has ended. */
   unproven: 3_600,
-  /** RabbitMQ may not have heard the acknowledgement, and then has a copy. */
+  /** RabbitMQ may not have received the acknowledgement, and would then redeliver the message. */
   unheard: 86_400,
 } as const;
 
-/** A message under the tag by which this worker has it, or wants to have it. */
+/** A message, with the tag under which this worker holds it or wants to record it. */
 export interface TaggedMessage extends Call {
   readonly tag: string;
   readonly queue: string;
   readonly text: string;
-  /** It may have been delivered, or sent, more than once. */
+  /** Whether it may have been delivered or published more than once. */
   readonly isAgain: boolean;
-  /** It comes from the lines of its queue, and is no copy. */
+  /** Set if it comes from a per-key queue, and so is not a copy. */
   readonly isLined?: boolean;
-  /** Asks whether RabbitMQ still counts it as delivered to this worker. */
+  /** Checks whether RabbitMQ still counts it as delivered to this worker. */
   readonly isStillOurs?: () => Promise<boolean>;
 }
 
@@ -44,7 +47,7 @@ export type Verdict = 'Run' | 'Withdrawn' | 'Copy' | 'Held' | 'Ended' | 'Shut' |
 
 export interface Entered {
   readonly verdict: Verdict;
-  /** The message, with what happened to the workers that had it before. */
+  /** The message, with headers about what happened to the workers that held it before. */
   readonly text: string;
 }
 
@@ -68,15 +71,15 @@ export interface MessageBooksOptions {
   readonly client: Redis;
   readonly keys: BrokerKeys;
   readonly podUid: string;
-  /** The prefix of the results, which are in the same database. */
+  /** The key prefix of the results, which are in the same database. */
   readonly resultPrefix: string;
 }
 
-/** Records in Redis which messages of a RabbitMQ this worker has. Methods throw `BrokerUnavailable` and nothing else. */
+/** The in-flight record of one worker on RabbitMQ. Methods throw `BrokerUnavailable` and nothing else. */
 export class MessageBooks {
   readonly #client: Redis;
   readonly #book: readonly string[];
-  /** See `calls.lua`. To finish a message, a script needs less of it. */
+  /** The scripts' argument `worker` (`calls.lua`). The script that finishes messages needs fewer of its fields. */
   readonly #worker: string;
   readonly #finisher: string;
 
@@ -89,14 +92,14 @@ export class MessageBooks {
     this.#worker = JSON.stringify({ ...finisher, pod: podUid, results });
   }
 
-  /** Records messages, and says of each what to do with it. May be repeated after an error. */
+  /** Records messages, and returns a verdict for each. May be repeated after an error. */
   async enter(messages: readonly TaggedMessage[]): Promise<readonly Entered[]> {
     return messages.length === 0 ? [] : this.#enter(messages);
   }
 
   /**
-   * Records messages again that Redis has lost. Returns those that belong to this worker; the others were returned to
-   * their queues.
+   * Records messages again after Redis has lost them. Returns those that still belong to this worker. The others were
+   * requeued.
    */
   async keep<T extends TaggedMessage>(held: readonly T[]): Promise<readonly T[]> {
     if (held.length === 0) return [];
@@ -105,7 +108,10 @@ export class MessageBooks {
     return held.filter((_each, at) => areKept[at]);
   }
 
-  /** Notes that this worker is done with messages. A later call can only make the time longer for which they are over. */
+  /**
+   * Records that this worker has finished with messages. A later call can only extend the time for which their copies
+   * are dropped.
+   */
   async finish(finished: readonly Finished[]): Promise<void> {
     if (finished.length === 0) return;
     const messages = finished.map(({ tag, call, overSeconds, leavesBook }) => ({ tag, call, overSeconds, leavesBook }));
@@ -137,7 +143,7 @@ export class MessageBooks {
   }
 }
 
-/** Whether a message may have been delivered, or sent, before. */
+/** Whether a message may have been delivered or published before. */
 export function mayBeCopy({
   text,
   isRedelivered = false,
@@ -161,7 +167,7 @@ function heldEntry({ queue, text }: TaggedMessage): string {
   return `[${message}, "", ${JSON.stringify(queue)}]`;
 }
 
-/** `more` is a JSON object. */
+/** Adds headers to a message. `more` is a JSON object. */
 export function withHeaders(text: string, more: string): string {
   const message = entries(text);
   const headers = entries(message?.get('headers') ?? '');

@@ -11,8 +11,8 @@
 local older = {}
 
 if worker.olderFormat == 'Attempts' then
-  -- `<retries>.<id>` leads to a tag in `unacked`, or to the second at which the task was over. Newer workers write the
-  -- same under `<retries>.<id>#`, which tells their entries from those that may stand for another call.
+  -- `<retries>.<id>` maps to a tag in `unacked`, or to the second at which the task ended. Newer workers also write the
+  -- same value under `<retries>.<id>#`, which distinguishes their entries from those that may belong to another call.
   local attempts, retried, RETRIED_SECONDS = prefix .. 'arp:attempts', prefix .. 'arp:retried', 3600
   local function namesOf(message)
     if not message.attempt then
@@ -47,8 +47,9 @@ if worker.olderFormat == 'Attempts' then
     redis.call('EXPIRE', retried, RETRIED_SECONDS)
   end
 else
-  -- `Done`: a worker has a message if any book has its tag. The call leads to the time until which its task is over.
-  -- 0.2.0 knows only the bare tag, and `<tag>#` says that the bare tag is not from such a worker.
+  -- Format `Done`: a worker holds a message if any in-flight record has its tag. The call maps to the time until which
+  -- its copies are dropped. 0.2.0 knows only the bare tag, and `<tag>#` says that the bare tag is not from such a
+  -- worker.
   local done = prefix .. 'arp:done'
   function older.verdictOf(message)
     if not message.isAgain then return nil end
@@ -70,9 +71,9 @@ else
   end
   function older.noteFinished(message)
     if message.overSeconds == 0 then return end
-    -- Whole seconds: Redis parses every score of a small sorted set for each member that it adds, but no integers.
+    -- Whole seconds, because Redis parses every non-integer score of a small sorted set for each member that it adds.
     local untilTime = string.format('%d', request.now + message.overSeconds + 1)
-    -- It is enough that one call in sixteen clears up.
+    -- Cleaning up in one call of sixteen is enough.
     if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
     redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', untilTime, message.call)
   end

@@ -23,9 +23,10 @@
 --include calls.lua
 --include copies.lua
 
--- For so long a parked call is noted: while RabbitMQ may have a copy, and after it was told to forget the message.
+-- How long the marker of a parked call is retained: while RabbitMQ may still have a copy, and after the
+-- acknowledgement.
 local DOUBTED_SECONDS, ACKNOWLEDGED_SECONDS = '86400', '10'
--- A message that may be a copy is compared with so many parked ones of its id.
+-- Maximum number of parked messages with the same id with which a possible copy is compared.
 local COMPARED_NAMESAKES = 8
 -- A full Redis parks so much of a queue at a time, so that its tasks go on like those of a queue without rules by key.
 local MAX_BYTES_WHEN_FULL = 256 * 1024
@@ -35,7 +36,8 @@ local queue = request.queue
 local rule = redis.call('HGET', prefix .. 'RULES_KEY', queue)
 local function noteOf(name) return prefix .. 'PARKED_KEY' .. name end
 
--- A server that is full refuses this, which changes nothing, but no write after a removal.
+-- A full Redis refuses this write, which changes nothing. It must come first, since Redis refuses no write after a
+-- removal in the same script.
 local isRefused = type(redis.pcall('SET', noteOf(''), '', 'XX')) == 'table'
 local isShut = isRefused and not (isRedisFull(noteOf('')) and useReserve(noteOf(''), ADMISSION_SHARE))
 for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', noteOf(name), ACKNOWLEDGED_SECONDS) end
@@ -70,7 +72,7 @@ local function isParkedAs(entry, message, text)
   return isRead and isSame
 end
 
--- A sender that repeats a message marks it, and may do so long after the first one was acknowledged.
+-- A publisher that repeats a message marks it as redelivered, and may do so long after the first one was acknowledged.
 local function isInLine(message, text)
   for _, mark in ipairs(lines.marksOf(message.id, COMPARED_NAMESAKES)) do
     if isParkedAs(lines.entryOf(mark), message, text) then return true end
@@ -91,11 +93,12 @@ end
 local function park(message, text)
   local rank, bytes = maxPriority - math.max(0, math.min(message.priority or 0, maxPriority)), lines.state.bytes
   if lines.hasWorkLeft then
-    -- Older messages are still to be sorted.
+    -- Older messages are still in the lists, and must be parked first.
     redis.call('LPUSH', prefix .. queue .. endingOf(rank), text)
   else
     lines.admit(text, {ending = endingOf(rank), rank = rank, isRabbit = true})
-    -- It is in the schedule, which knows its copies itself. When it is due it comes again, and is no copy then.
+    -- The message went to the schedule, which detects copies itself. When it is due it is delivered again, and must not
+    -- count as a copy then.
     if lines.state.bytes == bytes then return end
   end
   redis.call('SET', noteOf(message.call), '', 'EX', DOUBTED_SECONDS)
@@ -104,7 +107,7 @@ end
 
 local answers, hasParked = {}, false
 for at, message in ipairs(request.messages) do
-  -- Older Celery workers know a message by this tag.
+  -- Older Celery workers identify a message by this tag.
   message.tag, message.queue = string.match(message.call, '^(.*)#'), queue
   answers[at] = (isShut or not (request.exceeds or lines.hasRoom())) and SHUT or refusalOf(message, ARGV[at + 2])
   if not answers[at] then

@@ -1,13 +1,14 @@
+// A ring buffer of the messages that a worker acknowledged most recently. If the connection breaks, RabbitMQ may have
+// missed those acknowledgements and redeliver the messages, so the worker then marks them as ended for longer in Redis.
 import { processTimers } from '../../../process-timers.ts';
 import type { Finished } from './message-books.ts';
 
 const MOST = 10_000;
-/** A connection without an answer is given up by then. */
+/** An unresponsive connection is closed within this time. */
 const UNSURE_MS = 120_000;
 
 type End = Pick<Finished, 'tag' | 'call'>;
 
-/** The messages that were acknowledged last. If the connection breaks, RabbitMQ may not have heard or stored that. */
 export class RecentEnds {
   #ends: (End & { readonly atMs: number })[] = [];
   #next = 0;

@@ -1,27 +1,29 @@
--- Records a batch of tasks that a Celery worker has begun without calling `take.lua`, and renews its permit to do so.
--- `calls.lua` has the keys and `worker`; the texts are the entries of the tasks that still run.
+-- The fast path of Celery workers on RabbitMQ: on queues without limits they start tasks without calling `take.lua`,
+-- and record them afterwards in batches. This script records one batch, and renews the worker's permission to work that
+-- way. `calls.lua` describes the keys and `worker`. The texts are the entries of the tasks that still run.
 --
---   request.taken        by queue, how many tasks have begun since the last batch, ended ones included
---   request.queues       the queues for which the worker wants the permit
---   request.incarnation  this start of its container
---   message.queue
+-- - request.taken: by queue, how many tasks have started since the last batch, including those that have ended.
+-- - request.queues: the queues for which the worker requests the permission.
+-- - request.incarnation: this start of its container.
+-- - message.queue
 --
 -- Returns a JSON object:
---   queues     the queues for which `take.lua` would now let every first delivery run, unless it is withdrawn
---   withdrawn  the members of the sets of revokes and of marks (`discards.lua`)
---   lastCopy   changes whenever a redelivered message begins, which may have overtaken a first delivery
+-- - queues: the queues for which `take.lua` would now let every first delivery run, unless it is withdrawn.
+-- - withdrawn: the members of the sets of revoked and withdrawn ids (`discards.lua`).
+-- - lastCopy: changes whenever a redelivered message starts, which may have overtaken a first delivery.
 
 --include ../../queue-rules.lua
 --include calls.lua
 
 -- The worker deletes the key when it drains or stops. The expiry is for a worker that was killed.
 local BATCHING_SECONDS = 86400
--- Revokes and marks stay for up to a week, and each answer has all of them. With more than these there is no permit.
+-- Revoked and withdrawn ids stay for up to a week, and each reply contains all of them. Above this number the
+-- permission is refused.
 local MAX_WITHDRAWN = 500
 
 local rules, marked, revoked = prefix .. 'RULES_KEY', prefix .. 'MARKED_KEY', prefix .. 'REVOKED_KEY'
 
--- While Redis is full there is no permit, so that `take.lua` decides whether a task begins.
+-- While Redis is full the permission is refused, so that `take.lua` decides whether a task starts.
 local isFull = isRedisFull(book)
 if isFull then allowBoundedWrites(book) end
 

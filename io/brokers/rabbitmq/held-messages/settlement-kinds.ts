@@ -1,4 +1,7 @@
-/** Classifies settlements, to decide whether a later copy of their message may run. */
+// Classifies a worker's settlements (what it stores and publishes after a task), to decide whether a copy of the
+// message that RabbitMQ redelivers later may run.
+
+/** Whether the settlement neither publishes a message nor stores a result. */
 
 import { failedReason } from '#core/execution/failed-letter.ts';
 import type { Settlement } from '../../broker.ts';
@@ -7,7 +10,10 @@ export function isOnlyRelease({ publications, results }: Settlement): boolean {
   return publications.length === 0 && results.length === 0;
 }
 
-/** Somebody may send a dead letter again. That of a failed task then comes as a new call, which no note holds back. */
+/**
+ * A user may send a dead letter again, so its message must not be recorded as ended. The exception is a failed task,
+ * whose dead letter comes back as a new call that no such record blocks.
+ */
 export function isOver({ deadLetters }: Settlement): boolean {
   return deadLetters.every(({ reason }) => reason === failedReason);
 }

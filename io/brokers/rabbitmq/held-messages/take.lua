@@ -1,27 +1,28 @@
--- Says for each message that RabbitMQ has delivered whether its task may begin, and if so enters it into the worker's
--- book. A repeated request changes nothing. `calls.lua` has the keys and `worker`; the texts are the book's entries.
+-- Claims messages that RabbitMQ has delivered to a worker: decides for each whether its task may start, and if so adds
+-- it to the worker's in-flight record (`book`) in Redis. The script is idempotent. `calls.lua` describes the keys and
+-- `worker`. The texts are the entries for the record.
 --
---   request.nowMs           optional: the time by the worker's clock, by which messages expire
---   message.queue, .id
---   message.isAgain         it may have been delivered, or sent, before
---   message.endsWithResult  its task has nothing to do after its result, such as a report to a chord
---   message.sending         optional: differs each time that a beat sends one message. Only the first to arrive runs
---   message.knownCopies     after `Unsure`: its `copies`
---   message.knowsLoss       after `Lost`
---   message.isLined         the worker has it from the lines of its queue, so it is in the book and may run. It needs no text
--- A message with nothing but a queue asks only whether a task of that queue may begin.
+-- - request.nowMs: optional. The time by the worker's clock, by which messages expire.
+-- - message.queue, message.id
+-- - message.isAgain: it may have been delivered or published before.
+-- - message.endsWithResult: its task has nothing to do after its result, such as a report to a chord.
+-- - message.sending: optional. Differs each time that a beat sends the same message. Only the first to arrive runs.
+-- - message.knownCopies: after `Unsure`, the `copies` of that reply.
+-- - message.knowsLoss: set after `Lost`.
+-- - message.isLined: it comes from a per-key queue, so it is already recorded and may run. It needs no text.
+-- A message with only a queue just checks whether a task of that queue may start.
 --
 -- Returns a JSON list with an object for each message. Its `verdict` is one of these:
---   Run        it is in the book
---   Withdrawn  the same, but its task was revoked or cancelled
---   Copy       another worker has it, and it comes back if that worker dies. Drop this one
---   Held       another worker has it, and after a death it would come back only as this one. Keep it, and ask again
---   Ended      its task is over. Drop it
---   Shut       the rules of its queue allow no task now, or the pod rests. Look again after `againMs`
---   Park       its queue has rules by key: give it to `park.lua`
---   Lost       a worker died with it. Put `headers` into the message, and ask again
---   Unsure     an equal call has begun before. If RabbitMQ still answers on the channel of this one, it is a new call
---              or was passed on: then ask again. Otherwise its connection broke, and its copy has overtaken it
+-- - Run: it is recorded.
+-- - Withdrawn: it is recorded, but its task was revoked or cancelled.
+-- - Copy: another worker holds it, and it is requeued if that worker dies. Drop this delivery.
+-- - Held: another worker holds it, but only this delivery would survive that worker's death. Keep it, and retry.
+-- - Ended: its task has ended. Drop it.
+-- - Shut: the queue's rules allow no task now, or the pod is cordoned. Retry after `againMs`.
+-- - Park: its queue has key rules. Pass it to `park.lua`.
+-- - Lost: a worker died while holding it. Add `headers` to the message, and retry.
+-- - Unsure: an equal call has started before. If the channel of this delivery still works, it is a new call or was
+--   passed on, so retry. Otherwise its connection broke, and its copy has overtaken it.
 
 --include ../../queue-rules.lua
 --include ../../revokes/discards.lua
@@ -36,8 +37,8 @@ local function revokesOf(hasMarks)
   return {prefix = prefix, nowMs = serverTime()[1] * 1000 + serverTime()[2] / 1000, hasRevokes = true, hasMarks = hasMarks}
 end
 
--- Most messages meet none of the keys that could stop them, and one command finds that out. The revokes of other tasks
--- cost a few more.
+-- Fast path: for most messages none of the keys that could stop them exists, and one command finds that out. Revokes of
+-- other tasks cost a few more commands.
 local hasRevokes
 local function isPlain(message, entry)
   if message.isAgain or message.sending then return false end
@@ -56,9 +57,10 @@ local function refusalOfFirst(message, state, keeper)
   local mayBeOvertaken = copies > (message.knownCopies or 0)
     or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
   if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
-  -- A full Redis without reserve refuses this, which changes nothing, but no write after a removal.
+  -- A full Redis without reserve refuses this write, which changes nothing. It must come first, since Redis refuses no
+  -- write after a removal in the same script.
   redis.call('SET', keyOf(message) .. ':none', '', 'XX')
-  -- If this call has to go back to its queue, the end of the earlier one must not stop it.
+  -- If this call is requeued, the recorded end of the earlier one must not stop it.
   if state.over then redis.call('DEL', keyOf(message)) end
   older.callAnew(message)
 end
@@ -72,7 +74,8 @@ end
 -- As `hasKeyRules` in `open-lines.lua`, which is too long to be included here.
 local function isParked(queue) return string.find(redis.call('HGET', rules, queue) or '', '{', 1, true) ~= nil end
 
--- A message from RabbitMQ is new to Redis, so it may use only half of the reserve. The rest is for its result.
+-- A message from RabbitMQ is new to Redis, so it may use only half of the memory reserve. The other half is for its
+-- result.
 local function admit(key) useReserve(key, ADMISSION_SHARE) end
 
 local taken, mayRun = {}, {verdict = 'Run'}
@@ -93,7 +96,7 @@ end
 
 local function takeWithCare(message, entry)
   local state = stateIn(redis.call('GET', keyOf(message)))
-  -- A message that was returned through Redis is in the book already, and has its place.
+  -- A message that was requeued through Redis is already in the in-flight record, and has its permit.
   local isInBook = redis.call('HEXISTS', book, message.tag) == 1
   if isInBook then allowBoundedWrites(book) else admit(book) end
   local isRepeated = isInBook and state.isHeld and isOwn(state, message)
@@ -107,7 +110,7 @@ local function takeWithCare(message, entry)
     noteHeld(message)
     if message.isAgain then noteCopyBegun(message) end
   end
-  -- A message that the worker will discard counts for no limit.
+  -- A message that the worker will discard counts toward no limit.
   if isRevokedMessage(revokesOf(true), entry, message.queue, message.id) then
     recordDiscard(revokesOf(true), entry, message.queue)
     return {verdict = 'Withdrawn'}
@@ -116,7 +119,8 @@ local function takeWithCare(message, entry)
   return mayRun
 end
 
--- Its copies were dropped when it was parked. The note is for those that come later, and for `keep.lua`.
+-- Copies of a parked message were dropped when it was parked. The call is recorded for copies that arrive later, and
+-- for `keep.lua`.
 local function noteLined(message)
   allowBoundedWrites(book)
   if redis.call('HEXISTS', book, message.tag) == 1 then noteHeld(message) end

@@ -1,3 +1,5 @@
+// Tracks the messages that one worker has claimed from RabbitMQ. When the worker finishes with one, this acknowledges
+// it to RabbitMQ and records in Redis how long a redelivered copy must be dropped.
 import { ChurnMap } from '#core/base/churn-map.ts';
 import { processTimers } from '../../../process-timers.ts';
 import type { Publication, Settlement } from '../../broker.ts';
@@ -8,10 +10,10 @@ import { MessageBooks, overSeconds, type MessageBooksOptions, type TaggedMessage
 import { RecentEnds } from './recent-ends.ts';
 
 export interface Taken extends TaggedMessage {
-  /** Absent if the message was returned earlier, so that only Redis had it. */
+  /** Absent if the message was requeued through Redis, so that RabbitMQ no longer had it. */
   readonly delivery?: AmqpDelivery;
   readonly atMs: number;
-  /** It comes from the lines of its queue, whether or not it may be a copy. */
+  /** Set if it comes from a per-key queue, whether or not it may be a copy. */
   readonly isParked?: boolean;
 }
 
@@ -20,12 +22,15 @@ export interface TakenMessagesOptions extends MessageBooksOptions {
   readonly queues: readonly string[];
 }
 
-/** The messages that belong to this worker, or will once Redis has recorded them. Tells both servers when one leaves. */
+/** The messages that belong to this worker, or will once Redis has recorded them. */
 export class TakenMessages {
   readonly books: MessageBooks;
   readonly feed: AmqpFeed;
   readonly byTag: ChurnMap<string, Taken> = new ChurnMap();
-  /** Parked messages that their tasks put back. They stay in Redis, or a parker would take them for copies. */
+  /**
+   * Messages from per-key queues that their tasks have requeued. They stay in Redis, or a parker would drop them as
+   * copies.
+   */
   readonly staying: WeakSet<Publication> = new WeakSet();
   readonly #recent = new RecentEnds();
 
@@ -47,7 +52,7 @@ export class TakenMessages {
     return taken === undefined ? [] : [taken];
   }
 
-  /** The message with this tag, if its task sends it again. The next worker must not take that for a copy. */
+  /** Returns the message with this tag if its task publishes it again. The next worker must not drop that as a copy. */
   putBack(tag: string | undefined, publications: readonly Publication[]): readonly Taken[] {
     return this.find(tag).filter((own) => {
       const attempt = attemptKey(own.text);
@@ -57,7 +62,10 @@ export class TakenMessages {
     });
   }
 
-  /** For messages that have left the book. `over`: those whose tasks are over. The others have gone elsewhere. */
+  /**
+   * Acknowledges messages that have left the in-flight record. `over` has those whose tasks have ended. The others were
+   * passed on.
+   */
   release(done: readonly Taken[], over?: ReadonlySet<Taken>): void {
     const finished = done.map((each) => {
       const { tag, call } = each;
@@ -72,21 +80,21 @@ export class TakenMessages {
     this.books.finish(finished).catch(() => undefined);
   }
 
-  /** Notes for how long the tasks of these messages are over. */
+  /** Records that the tasks of these messages have ended, and for how long their copies are dropped. */
   note(messages: readonly Pick<Taken, 'tag' | 'call'>[], seconds: number): Promise<void> {
     return this.books.finish(messages.map(({ tag, call }) => ({ tag, call, overSeconds: seconds })));
   }
 
   /**
-   * Notes for long the calls whose copies no result would stop. Plain tasks without results count only if they have come
-   * again, since such a note for each of them would fill Redis.
+   * Records a long-lived end for the calls whose copies no result would stop. Plain tasks without results get one only
+   * if they were redelivered, since a record for each of them would fill Redis.
    */
   async noteOver(batch: readonly Settlement[]): Promise<void> {
     const over = batch.flatMap(({ isRetry = false, endsUnproven = false, tag, publications }) => {
       if (!(isRetry || endsUnproven) || this.putBack(tag, publications).length > 0) return [];
       return this.find(tag).filter(({ isAgain, text }) => isRetry || isAgain || !endsWithResult(text));
     });
-    // A failure must not repeat the settlement, which would send its messages again.
+    // A failure must not repeat the settlement, which would publish its messages again.
     await this.note(over, overSeconds.unproven).catch(() => undefined);
   }
 
@@ -95,7 +103,7 @@ export class TakenMessages {
     const asked = tags.flatMap((tag) => this.find(tag));
     const kept = new Set(await this.books.keep(asked));
     this.release(asked.filter((each) => !kept.has(each)));
-    // Redis may have recorded a message again whose task has ended by now. Nobody would ever release it.
+    // Redis may have restored a message whose task has ended meanwhile. Nobody else would ever remove it.
     const ended = [...kept].filter(({ tag }) => !this.byTag.has(tag));
     const leaving = ended.map(({ tag, call }) => ({ tag, call, overSeconds: overSeconds.notOver, leavesBook: true }));
     await this.books.finish(leaving).catch(() => undefined);
@@ -106,13 +114,13 @@ export class TakenMessages {
     return delivery !== undefined && this.feed.has(delivery);
   }
 
-  /** `Done`: RabbitMQ forgets these messages. `Back`: it has them again. The second time nothing happens. */
+  /** `Done` acknowledges these messages, and `Back` requeues them in RabbitMQ. A second call has no effect. */
   answer(messages: readonly Taken[], how: 'Done' | 'Back'): void {
     const deliveries = messages.flatMap(({ delivery }) => delivery ?? []);
     if (deliveries.length > 0) this.feed.release(deliveries, how);
   }
 
-  /** Resolves when RabbitMQ has heard which messages are done. So their acknowledgements are not in doubt. */
+  /** Resolves when RabbitMQ has received all acknowledgements, so that none of them is in doubt. */
   close(): Promise<void> {
     this.#recent.takeAll();
     return this.feed.close();

@@ -1,10 +1,12 @@
+// Holds redelivered messages whose task another worker is still running (the verdict `Held`). They must not run, but
+// cannot be dropped either, because they are the only copy if that worker dies. Each is rechecked after a short delay,
+// or requeued.
 import { processTimers, rest } from '../../../process-timers.ts';
 
 const ASK_AGAIN_MS = 500;
-/** A worker that has not asked by then is full, or rests. Another one may have room. */
+/** A worker that has not rechecked a copy by then is full or cordoned. Another worker may have a free slot. */
 const GIVE_BACK_MS = 2_000;
 
-/** Messages that must neither run nor be dropped, because only they would be left if their worker died. */
 export class WaitingCopies<Message> {
   /** The oldest first. */
   readonly #waiting = new Map<Message, { readonly dueMs: number; readonly cancel: () => void }>();
@@ -26,7 +28,7 @@ export class WaitingCopies<Message> {
     this.#waiting.set(message, { dueMs: processTimers.nowMs() + ASK_AGAIN_MS, cancel });
   }
 
-  /** Removes and returns those about which to ask again now. */
+  /** Removes and returns the copies that are due for a recheck. */
   takeDue(most: number, nowMs = processTimers.nowMs()): readonly Message[] {
     const due = [...this.#waiting].filter(([, { dueMs }]) => dueMs <= nowMs).slice(0, most);
     for (const [message, { cancel }] of due) {

@@ -1,3 +1,5 @@
+// The operator's side of keyed queues on RabbitMQ. For each such queue it runs a parker, which moves messages from
+// RabbitMQ into per-key queues in Redis. When the key rules are removed, it sends the parked messages back.
 import { processTimers } from '../../../process-timers.ts';
 import type { BrokerDepths, LinesDepth } from '../../broker-depths.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
@@ -8,7 +10,10 @@ import type { QueueCounts } from '../queue-counter.ts';
 import { QueueParker } from './queue-parker.ts';
 import { unparkSome, type UnparkPorts } from './unparked-messages.ts';
 
-/** A parker ends when its queue was not tended for so long: the term has ended, or no pool serves the queue. */
+/**
+ * A parker ends when its queue was not maintained for this long: the operator's term has ended, or no pool serves the
+ * queue.
+ */
 const WANTED_MS = 10_000;
 
 export interface OperatorParkingOptions extends UnparkPorts {
@@ -16,7 +21,7 @@ export interface OperatorParkingOptions extends UnparkPorts {
   readonly books: Pick<OperatorBroker, 'tendLines'>;
 }
 
-/** What the operator does about queues with rules by key on RabbitMQ. Methods throw `BrokerUnavailable`. */
+/** Runs the operator's parkers, one for each keyed queue. Methods throw `BrokerUnavailable`. */
 export class OperatorParking {
   readonly #options: OperatorParkingOptions;
   readonly #parkers = new Map<string, { readonly parker: QueueParker; readonly wanted: { untilMs: number } }>();
@@ -36,20 +41,21 @@ export class OperatorParking {
       if (failure !== undefined) throw failure;
       return reading;
     }
-    // Nothing is sent while there are lines. By then the parker must be gone, or it would get these messages.
+    // Nothing is sent back while per-key queues exist. By then the parker must have ended, or it would receive these
+    // messages.
     await this.#parkers.get(queue)?.parker.close();
     if (sent > 0 || (await books.tendLines(queue)).hasWorkLeft) return { hasWorkLeft: true };
     return { hasWorkLeft: (await unparkSome(this.#options, queue)) !== 0 };
   }
 
-  /** The counts of RabbitMQ as they would be without the parker. */
+  /** RabbitMQ's counts as they would be without the parker. */
   countsOf(queue: string, { waiting, listeners }: QueueCounts): QueueCounts {
     const { parker } = this.#parkers.get(queue) ?? {};
     const own = parker?.isListening === true ? 1 : 0;
     return { waiting: waiting + (parker?.waiting ?? 0), listeners: Math.max(0, listeners - own) };
   }
 
-  /** Adds what RabbitMQ still has. */
+  /** The depths of the per-key queues, including the messages that are still in RabbitMQ. */
   linesOf({ lines = new Map() }: BrokerDepths, counts: ReadonlyMap<string, QueueCounts>): Map<string, LinesDepth> {
     const withRabbit = ([queue, depth]: readonly [string, LinesDepth]): [string, LinesDepth] => {
       const [waiting, parker] = [counts.get(queue)?.waiting ?? 0, this.#parkers.get(queue)?.parker];
@@ -80,7 +86,10 @@ export class OperatorParking {
     void parker.ended.then(() => this.#parkers.get(queue)?.parker === parker && this.#parkers.delete(queue));
   }
 
-  /** An app may have made the queue with priorities of which its TaskQueue says nothing. RabbitMQ's objection tells. */
+  /**
+   * An app may have declared the queue with priorities that its TaskQueue does not mention. RabbitMQ's error for a
+   * differing declaration reveals them.
+   */
   async #findMaxPriority(queue: string): Promise<number | undefined> {
     const { client, prefix, transport } = this.#options;
     const hasWish = (await answered(client.hexists(new BrokerKeys(prefix).wishes, queue))) === 1;

@@ -1,3 +1,5 @@
+// Buffers the messages that a parker has received from a keyed queue on RabbitMQ, and writes them in order to the
+// per-key queues in Redis (`park.lua`). A message is acknowledged only once Redis has it or knows it to be a copy.
 import type { Redis } from 'ioredis';
 import { processTimers } from '../../../process-timers.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
@@ -11,24 +13,24 @@ import type { QueueTap } from '../queue-tap.ts';
 
 const park = redisScript(parkFromRabbitLua);
 
-/** One call ends after about so many bytes. */
+/** The approximate size of the messages in one script call. */
 const BYTES_A_CALL = 1024 * 1024;
 
 export interface ParkMessagesOptions {
   readonly client: Redis;
   readonly prefix: string;
   readonly queue: string;
-  /** Tells the parker of a worker from the others. Absent for the operator, to which all workers give way. */
+  /** The name of a worker's parker. Absent for the operator, which takes precedence over all workers. */
   readonly parker?: string;
 }
 
-/** What a parker says of itself: see `park.lua`. */
+/** What a parker reports about itself: see `park.lua`. */
 export interface Presence {
   readonly aloneMs?: number | undefined;
   readonly maxPriority?: number | undefined;
 }
 
-/** See `park.lua`. */
+/** Whether and how much a parker may park: see `park.lua`. */
 export interface ParkingState {
   readonly room?: number;
   readonly listens: boolean;
@@ -41,16 +43,16 @@ interface InHand extends Call {
   isAgain: boolean;
   knownCopies?: number;
   knowsLoss?: true;
-  /** Redis has it, or it is a copy. */
+  /** Set once Redis has the message, or it is known to be a copy. */
   end?: 'Parked' | 'Dropped';
 }
 
 type ParkAnswer = Answer | { readonly verdict: 'Parked' | 'NoRule' };
 type Tap = Pick<QueueTap, 'stillHas' | 'release'>;
 
-/** The messages that a parker has got from RabbitMQ, until Redis has them. Methods throw `BrokerUnavailable`. */
+/** The messages that a parker has received and not yet acknowledged. Methods throw `BrokerUnavailable`. */
 export class ParkMessages {
-  /** Why the latest call of the script has failed, if it has. */
+  /** The error of the latest script call, if it failed. */
   failure: Error | undefined;
   readonly #options: ParkMessagesOptions;
   readonly #worker: string;
@@ -64,7 +66,7 @@ export class ParkMessages {
     this.#worker = JSON.stringify({ prefix: options.prefix, olderFormat: 'Attempts' });
   }
 
-  /** How many are neither parked nor dropped. */
+  /** How many messages are neither parked nor dropped. */
   get waiting(): number {
     return this.#inHand.filter(({ end }) => end === undefined).length;
   }
@@ -81,12 +83,12 @@ export class ParkMessages {
     }
   }
 
-  /** Asks only about the queue. */
+  /** Reads the state of the queue without parking anything. */
   look(presence: Presence): Promise<ParkingState> {
     return this.#ask([], presence);
   }
 
-  /** Parks what is in hand, in its order. Call `acknowledge` afterwards, also after an error. */
+  /** Parks the buffered messages in order. Call `acknowledge` afterwards, also after an error. */
   async parkAll(tap: Tap, presence: Presence): Promise<ParkingState> {
     let state: ParkingState | undefined;
     for (const part of partsOf(this.#inHand)) state = await this.#park(tap, part, presence);
@@ -103,7 +105,10 @@ export class ParkMessages {
     this.#inHand = this.#inHand.filter(({ end }) => end === undefined);
   }
 
-  /** RabbitMQ has taken back what was in hand. If the channel broke, it may not have heard the acknowledgements. */
+  /**
+   * Call it when the channel has closed, and RabbitMQ has requeued the buffered messages. If the channel broke,
+   * RabbitMQ may have missed the acknowledgements.
+   */
   noteClosed(isBroken: boolean): void {
     const recent = this.#recent.takeAll();
     if (isBroken) [this.#acknowledged, this.#doubted] = [[], [...this.#doubted, ...recent.map(({ call }) => call)]];
@@ -112,7 +117,7 @@ export class ParkMessages {
 
   async #park(tap: Tap, part: readonly InHand[], presence: Presence): Promise<ParkingState> {
     const { answers = [], ...state } = await this.#ask(part, presence).catch((error: unknown) => {
-      // Perhaps only the answer was lost.
+      // The script may have run, with only its reply lost.
       for (const each of part) each.isAgain = true;
       throw error;
     });
@@ -131,7 +136,8 @@ export class ParkMessages {
       return { call, id, sending, priority: delivery.priority, isAgain, knownCopies, knowsLoss };
     });
     const notes = { acknowledged: this.#acknowledged, doubted: this.#doubted };
-    // The prefetch keeps the bound. To give a message back would cost it its place, and quorum queues count that.
+    // The prefetch enforces the size limit. Requeueing a message would cost it its position, and quorum queues count
+    // redeliveries.
     const request = JSON.stringify({ queue, parker, ...presence, ...notes, exceeds: true, messages });
     const args = [this.#worker, request, ...part.map(({ text }) => text)];
     const answer = await answered(park.run(client, [], args)).catch((error: unknown) => {
@@ -143,7 +149,7 @@ export class ParkMessages {
   }
 }
 
-/** Returns whether to ask about the message again at once. */
+/** Returns whether to submit the message again immediately. */
 function follow(message: InHand, answer: ParkAnswer): boolean {
   if (answer.verdict === 'Parked') message.end = 'Parked';
   if (answer.verdict === 'Copy' || answer.verdict === 'Ended') message.end = 'Dropped';

@@ -1,35 +1,40 @@
+// A parker moves the messages of one keyed queue from RabbitMQ into its per-key queues in Redis. Only one parker
+// consumes at a time, which preserves their order. The operator runs it, or a worker while the operator does not.
 import { processTimers, rest } from '../../../process-timers.ts';
 import { isForbidden } from '../amqp-failure.ts';
 import type { AmqpDelivery, AmqpTransport } from '../amqp-transport.ts';
 import type { QueueTap } from '../queue-tap.ts';
 import { ParkMessages, type ParkingState, type ParkMessagesOptions, type Presence } from './park-messages.ts';
 
-/** Others leave the queue to a parker for so long after it was last heard of. */
+/** How long a parker's lock on the queue lasts after its last script call. */
 const ALONE_MS = 5_000;
-/** Workers of pools stop listening within this time. Other consumers never do. */
+/**
+ * How long to wait for other consumers to leave. Workers of pools stop consuming within this time, and external
+ * consumers never do.
+ */
 const OTHERS_MS = 3_000;
-/** How often a parker without new messages asks Redis: when all is well, and when it waits for room or a verdict. */
+/** How often a parker without new messages polls Redis: when idle, and when it waits for capacity or a verdict. */
 const [IDLE_MS, WAITING_MS] = [1_000, 250];
 const [FAILED_MS, FORBIDDEN_MS] = [1_000, 30_000];
 /** RabbitMQ closes the channel of a message that is not acknowledged within 30 minutes. */
 const HOLD_MS = 15 * 60_000;
-/** The consumer gets so many messages ahead, or fewer if they are long or there is little room. */
+/** Limits of the consumer's prefetch. It is lower if messages are large, or little capacity remains. */
 const [MOST_AHEAD, BYTES_AHEAD] = [128, 4 * 1024 * 1024];
 
 export interface QueueParkerOptions extends ParkMessagesOptions {
   readonly transport: Pick<AmqpTransport, 'tap' | 'count'>;
-  /** Asked now and then. The parker ends when it says no. */
+  /** Polled regularly. The parker ends when it returns false. */
   readonly isWanted: () => boolean;
   /** See `maxPriority` in `park.lua`. */
   readonly findMaxPriority?: () => Promise<number | undefined>;
 }
 
 /**
- * Moves the messages of a queue from RabbitMQ into its lines, with one consumer, so that their order stays. It ends when
- * the queue has no rules by key. That of a worker also ends when there is no room, or when another one parks.
+ * Parks one queue's messages until the queue has no key rules. A worker's parker also ends when the size limit is
+ * reached, or when another parker is active.
  */
 export class QueueParker {
-  /** Never rejects. */
+  /** Resolves when the parker has ended. Never rejects. */
   readonly ended: Promise<void>;
   hasEnded = false;
   /** Whether the latest attempt has failed, for example because the account may not read the queue. */
@@ -52,17 +57,17 @@ export class QueueParker {
     return this.#consumer !== undefined;
   }
 
-  /** The messages that it has and cannot park yet. */
+  /** The number of messages that it has received and cannot park yet. */
   get waiting(): number {
     return this.#messages.waiting;
   }
 
-  /** What Redis has said, if it parks nothing at present. */
+  /** The error from Redis, if that keeps it from parking at present. */
   get failure(): Error | undefined {
     return this.#messages.failure;
   }
 
-  /** Resolves when all that it had is parked, or back in RabbitMQ. */
+  /** Resolves when all its messages are parked, or requeued in RabbitMQ. */
   close(): Promise<void> {
     this.#end.abort();
     this.#wake();
@@ -94,7 +99,7 @@ export class QueueParker {
       this.#wake();
     });
     try {
-      // One that has failed sends the others away only when it knows that it can read the queue.
+      // After a failure, a parker takes the lock only once it knows that it can read the queue.
       this.#presence = { maxPriority: await findMaxPriority?.(), aloneMs: this.isFailing ? undefined : ALONE_MS };
       await this.#parkWhile(tap, () => !channel.isClosed);
       await this.#stopListening(tap);
@@ -116,7 +121,10 @@ export class QueueParker {
     while (this.#goesOn && isOpen() && !isHoldingTooLong() && this.#heeds(state)) state = await this.#step(tap, state);
   }
 
-  /** Workers may still have older messages, which they park or give back when they learn of the operator. */
+  /**
+   * Waits for other consumers to leave. Workers may still have older messages, which they park or requeue when they
+   * notice the operator.
+   */
   async #awaitOthers(): Promise<void> {
     const { transport, queue, parker } = this.#options;
     const untilMs = processTimers.nowMs() + OTHERS_MS;
@@ -126,7 +134,7 @@ export class QueueParker {
     }
   }
 
-  /** Ends the parker, and returns false, if Redis says that it has nothing to do any more. */
+  /** Ends the parker, and returns false, if Redis says that it is no longer needed. */
   #heeds({ room, listens }: ParkingState): boolean {
     const isNeeded = room !== undefined && (listens || this.#options.parker === undefined);
     if (!isNeeded) this.#end.abort();
@@ -136,19 +144,20 @@ export class QueueParker {
   async #step(tap: QueueTap, before: ParkingState): Promise<ParkingState> {
     const held = this.#messages.waiting;
     await this.#receive(tap, before.room ?? 0);
-    // While Redis is away the messages stay in hand, and no more come.
+    // While Redis is unreachable the messages stay buffered, and no more are fetched.
     const state = await this.#messages.parkAll(tap, this.#presence).catch(() => ({ room: 0, listens: true }));
-    // Each acknowledgement would bring another message. And those that stay in hand must not use up the prefetch.
+    // Stop consuming first: each acknowledgement would bring another message, and buffered messages must not use up the
+    // prefetch.
     if (this.#prefetchFor(state.room ?? 0) !== this.#consumer?.prefetch || this.#messages.waiting > held)
       await this.#stopListening(tap);
     this.#messages.acknowledge(tap);
     return state;
   }
 
-  /** Takes what has come, after a short wait if nothing has. */
+  /** Collects the messages that have arrived, after a short wait if there are none. */
   async #receive(tap: QueueTap, room: number): Promise<void> {
     if (room > 0 && this.#consumer === undefined && !tap.hasWoken) {
-      // Unlike a consumer, this says when it fails. It also tells how long the messages are.
+      // Unlike a consumer, this call reports its failure. It also shows how large the messages are.
       const { deliveries } = await tap.take(1);
       [this.isFailing, this.#presence] = [false, { ...this.#presence, aloneMs: ALONE_MS }];
       this.#add(deliveries);
@@ -166,15 +175,15 @@ export class QueueParker {
   }
 
   #add(deliveries: readonly AmqpDelivery[]): void {
-    // One long message is forgotten after some hundred short ones.
+    // The maximum decays, so one large message is forgotten after a few hundred small ones.
     for (const { text } of deliveries) this.#longest = Math.max(text.length, this.#longest * 0.99);
     this.#messages.add(deliveries);
   }
 
-  /** A power of two, so that it seldom changes. */
+  /** The prefetch is a power of two, so that it seldom changes. */
   #prefetchFor(room: number): number {
     const fitting = Math.min(room, BYTES_AHEAD) / this.#longest;
-    // Nothing is known about the length of messages until one has come.
+    // The size of the messages is unknown until one has arrived.
     const most = this.#longest > 1 ? MOST_AHEAD : 1;
     return room <= 0 ? 0 : Math.min(most, 2 ** Math.floor(Math.log2(Math.max(1, fitting))));
   }

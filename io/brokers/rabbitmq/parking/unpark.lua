@@ -1,18 +1,20 @@
--- Hands out messages that have returned from the lines of a queue to its lists, so that the operator sends them to
--- RabbitMQ. Until RabbitMQ has them they are in a list of their own, where no worker takes them.
+-- Unparks messages after a RabbitMQ queue has lost its key rules. By then they have moved from the per-key queues to
+-- the queue's Redis lists, and this script gives the operator a batch to publish to RabbitMQ. Until RabbitMQ has
+-- confirmed them they stay in a separate list, from which no worker claims.
 --
 -- ARGV: a JSON object.
---   request.prefix
---   request.endings  of the lists of a queue
---   request.queue    optional: without it, the script returns the queues that have such messages
+-- - request.prefix
+-- - request.endings: the suffixes of a queue's lists.
+-- - request.queue: optional. Without it, the script returns the queues that have such messages.
 --
--- Returns one of these, and then the texts, the oldest first.
---   Lined   the queue has rules by key, so there are none
---   First   nobody has sent them yet. There are none while the lines still return messages, the oldest last
---   Again   they were handed out before
+-- Returns one of these, and then the texts, the oldest first:
+-- - Lined: the queue has key rules, so there are no messages.
+-- - First: they have not been published yet. There are none while the per-key queues still return messages, since the
+--   oldest come last.
+-- - Again: an earlier call has returned them too.
 
 local MOST, MOST_BYTES = 500, 2 * 1024 * 1024
--- A worker may return a message that it took from the lines long after they are gone.
+-- How long a queue is watched. A worker may requeue a message from a per-key queue long after those were deleted.
 local WATCHED_SECONDS = 7 * 86400
 
 local request, call = cjson.decode(ARGV[1]), redis.call
@@ -39,7 +41,7 @@ if not queue then
 end
 
 local sending = prefix .. 'UNPARKED_KEY' .. queue
--- In both directions the removal comes first: a server that is full lets a script go on once it has written.
+-- In both directions the removal comes first, because a full Redis lets a script continue once it has written.
 if isLined(queue) then
   for _ = 1, call('LLEN', sending) do call('RPUSH', prefix .. queue, call('RPOP', sending)) end
   return {'Lined'}

@@ -1,3 +1,5 @@
+// Publishes parked messages from Redis back to RabbitMQ after their queue has lost its key rules (`unpark.lua`). The
+// operator calls it. A message leaves Redis only after RabbitMQ has confirmed it.
 import type { Redis } from 'ioredis';
 import { entries, objectOf } from '#core/base/json-span.ts';
 import { markedAsSentAnew } from '#core/celery/amqp-message.ts';
@@ -20,14 +22,14 @@ export interface UnparkPorts {
   readonly queues: SenderPorts;
 }
 
-/** The queues whose rules by key are gone, and of which Redis has messages that RabbitMQ should have. */
+/** The queues that no longer have key rules, and whose messages Redis still has to return to RabbitMQ. */
 export async function queuesToUnpark({ client, prefix }: UnparkPorts): Promise<readonly string[]> {
   return (await answered(unpark.run(client, [], [JSON.stringify({ prefix, endings })]))) as readonly string[];
 }
 
 /**
- * Sends some messages to RabbitMQ that have returned from the lines of a queue. Resolves to their number, or to `Lined`
- * if the queue has rules by key. Those that RabbitMQ does not take stay for the next call. Throws `BrokerUnavailable`.
+ * Publishes one batch of unparked messages to RabbitMQ. Resolves to their number, or to `Lined` if the queue has key
+ * rules. Those that RabbitMQ does not accept stay for the next call. Throws `BrokerUnavailable`.
  */
 export async function unparkSome({ client, prefix, queues }: UnparkPorts, queue: string): Promise<number | 'Lined'> {
   const request = JSON.stringify({ prefix, endings, queue });
@@ -35,7 +37,7 @@ export async function unparkSome({ client, prefix, queues }: UnparkPorts, queue:
   if (kind === 'Lined') return kind;
   if (texts.length === 0) return 0;
   const keys = new BrokerKeys(prefix);
-  // If the rules come back, these are no copies of parked messages.
+  // If the rules come back, these messages must not count as copies of parked ones.
   await answered(client.del(texts.map((text) => keys.parked(callOf(text, '?').call))));
   const fates = await queues.publish(
     texts.map(asBeforeParking).map((text) => {
@@ -50,8 +52,8 @@ export async function unparkSome({ client, prefix, queues }: UnparkPorts, queue:
 }
 
 /**
- * Without the headers of `unique`: an outcome may be too long for RabbitMQ, and the call now runs by itself. A message
- * with `expires` loses its time to live, which would begin anew, and would end the task without a result.
+ * Removes the headers of `unique`: an outcome may be too large for RabbitMQ, and the call now runs by itself. A message
+ * with `expires` loses its TTL, which would restart, and would end the task without a result.
  */
 export function asBeforeParking(text: string): string {
   if (![uniqueHeader, mergedHeader, '"expiration"'].some((name) => text.includes(name))) return text;

@@ -1,3 +1,6 @@
+// A worker's side of keyed queues on RabbitMQ. The worker must not run their messages straight from RabbitMQ, so this
+// takes those queues out of its feed. While nobody else does, it also parks their messages in the per-key queues in
+// Redis.
 import type { Parking } from '../../redis/held-messages/take-messages.ts';
 import type { AmqpFeed } from '../amqp-transport.ts';
 import { QueueParker, type QueueParkerOptions } from './queue-parker.ts';
@@ -9,7 +12,6 @@ export interface WorkerParkingOptions extends Pick<QueueParkerOptions, 'transpor
   readonly parker: string;
 }
 
-/** Keeps a worker's feed away from queues with rules by key, and parks their messages while nobody else does. */
 export class WorkerParking {
   readonly #options: WorkerParkingOptions;
   readonly #parkers = new Map<string, QueueParker>();
@@ -27,7 +29,7 @@ export class WorkerParking {
     this.#options.feed.takeFrom(queues.filter((queue) => !this.#lined.includes(queue)));
   }
 
-  /** Call it with what each claim says. */
+  /** Call it with the keyed queues that each claim reports. */
   follow(parking: readonly Parking[]): void {
     if (this.#isClosed || parking.length + this.#lined.length === 0) return;
     const lined = parking.map(({ queue }) => queue);

@@ -1,15 +1,17 @@
--- The part of `read-depths.lua` for the messages that workers have. It adds nothing if they are too many to count.
+-- Part of `read-depths.lua`: counts the messages that workers have claimed and not yet acknowledged. It adds these
+-- fields to the reply, or nothing if there are too many messages to count.
 --
--- taken            (pod UID, n, queue, count) in the book of TypeScript workers
--- servedElsewhere  the queues of some messages that workers outside of WorkerPools have
--- books            for each Celery worker's book a list: its name, the seconds since its worker reported (empty while
---                  all books are empty), the number of messages, and their tags unless they are too many
+-- - taken: (pod UID, n, queue, count), from the in-flight record of the TypeScript workers.
+-- - servedElsewhere: the queues of some messages that workers outside of WorkerPools hold.
+-- - books: a list for each Celery worker's unacked set. It has the set's name, the seconds since its worker reported
+--   (empty while all sets are empty), the number of messages, and their tags unless there are too many.
 
--- More tags than this are not read in one call: the script would block all other clients for too long.
+-- Maximum number of tags that one call reads. More would block all other clients for too long.
 local MOST_TAGS = 20000
--- If Celery workers hold more messages than this, nobody counts them.
+-- If Celery workers hold more messages than this, they are not counted.
 local MOST_HELD = 500000
--- How many messages of workers outside of WorkerPools are read, to learn their queues, and how many long ones.
+-- How many messages of workers outside of WorkerPools are read to learn their queues, and how many of those may be
+-- large.
 local OTHERS_READ, LONG_OTHERS_READ, LONG_BYTES = 1000, 8, 4096
 
 local function readBooks(names, tagsLeft)

@@ -1,7 +1,9 @@
+// Parses the flat arrays that `read-depths.lua` returns into in-flight counts and worker leases. Workers of any version
+// write leases, so each field is validated, and an unreadable lease is skipped.
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import type { TakenMessages, WorkerLease } from '../../broker-depths.ts';
 
-/** What a script returns for several values of each thing. */
+/** A script's reply in which each record is several consecutive values. */
 export type Flat = readonly (string | number)[];
 
 export function parseTaken(flat: Flat): TakenMessages[] {

@@ -1,7 +1,7 @@
--- The part of `read-depths.lua` for pods.
+-- Part of `read-depths.lua`: reads the lease and the cordon of each worker pod. It adds these fields to the reply:
 --
--- leases   (pod UID, lease of its latest worker)
--- resting  (pod UID, ms until it takes messages again)
+-- - leases: (pod UID, lease of its latest worker process).
+-- - resting: (pod UID, milliseconds until its cordon expires), for cordoned pods.
 
 local function getAll(keys)
   local values = {}
@@ -26,7 +26,8 @@ local function readPods(uids)
   for at, uid in ipairs(uids) do
     if starts[at] and texts[at] then append(leases, uid, texts[at]) end
     local restMs = isAnyResting and redis.call('PTTL', rests[at]) or 0
-    -- A worker that batches its record may have a task that this reading lacks, even if it no longer reports.
+    -- A worker that records its tasks in batches may have a task that this reading lacks, even if it no longer reports.
+    -- So it does not count as cordoned yet.
     local isResting = restMs > 0 and redis.call('EXISTS', prefix .. 'BATCHING_KEY' .. uid .. '.' .. (starts[at] or '')) == 0
     if isResting then append(resting, uid, restMs) end
   end

@@ -1,10 +1,11 @@
--- The part of `read-depths.lua` for queues. A key that is no list counts as empty, so that it hides no other queue.
+-- Part of `read-depths.lua`: reads the depth of each queue. A key that is not a list counts as empty, so that it does
+-- not fail the reading of other queues. It adds these fields to the reply:
 --
--- waiting    the number of messages of each queue
--- takenEver  how many messages workers have taken from each so far
--- lists      (queue, list) of the less urgent lists that have messages
--- dead       (queue, number of dead letters) of queues that have any
--- lines      (queue, JSON of a `LinesDepth`) of queues that have lines
+-- - waiting: the number of waiting messages of each queue.
+-- - takenEver: how many messages workers have claimed from each queue so far.
+-- - lists: (queue, list) for each lower-priority list that has messages.
+-- - dead: (queue, number of dead letters) for each queue that has any.
+-- - lines: (queue, `LinesDepth` as JSON) for each queue that has per-key queues.
 
 --include ../../key-lines/open-lines.lua
 
@@ -13,7 +14,7 @@ for _, queue in ipairs(linedQueues) do isLined[queue] = true end
 
 local function readLines(queue, unsorted)
   local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
-  -- These lines are only looked at, so it does not matter by which rules they were sorted.
+  -- The per-key queues are only read here, so it does not matter under which rules their messages were parked.
   lines.isOpen = true
   return lines.addRuleCounts({
     parked = lines.count(), unsorted = unsorted, startable = lines.startsWithin(request.soonMs), merged = lines.state.merged,

@@ -1,13 +1,15 @@
--- Reads what waits in queues and what workers have, in one step: a message that moves is counted once.
+-- Reads the depths of queues and the in-flight messages of workers, for the operator's scaling and status. The reading
+-- is atomic, so a message that moves is counted once.
 --
 -- ARGV: a JSON object.
---   request.prefix      of all keys
---   request.queues
---   request.steps       the endings of a queue's lists, without the most urgent list, which has none
---   request.soonMs      for `startable`
---   request.podUids     optional: also read all that is not of one queue, and the leases of these pods
+-- - request.prefix: the prefix of all keys.
+-- - request.queues
+-- - request.steps: the suffixes of a queue's priority lists, except the most urgent list, which has none.
+-- - request.soonMs: the horizon for `startable`.
+-- - request.podUids: optional. Also read everything that does not belong to one queue, and the leases of these pods.
 --
--- Returns names and values in turn. Each part says what it adds. Values are flat lists, unless a part says otherwise.
+-- Returns alternating names and values. Each included file lists the fields that it adds. Values are flat lists, unless
+-- it says otherwise.
 
 local request = cjson.decode(ARGV[1])
 local prefix, answer = request.prefix, {}
@@ -34,9 +36,10 @@ end
 --include held.lua
 --include pods.lua
 
--- unknown       (question, time) about tasks that workers do not know
--- rules         (queue, its rules, ms until the next task may begin)
--- keptFailures  (queue, number of dead letters) of queues that keep the messages of failed tasks
+-- Adds these fields to the reply:
+-- - unknown: (report, time) for tasks that workers have not registered.
+-- - rules: (queue, its rules, milliseconds until the next task may start).
+-- - keptFailures: (queue, number of dead letters) for queues that retain the messages of failed tasks.
 local function readRules()
   add('unknown', redis.call('ZRANGE', prefix .. 'arp:unknown', 0, -1, 'WITHSCORES'))
   local stored, rules = redis.call('HGETALL', prefix .. 'arp:traffic'), add('rules', {})

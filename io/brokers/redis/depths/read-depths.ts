@@ -1,3 +1,5 @@
+// Runs `read-depths.lua` and parses its reply into `BrokerDepths`: waiting messages by queue, in-flight messages, and
+// worker leases. The operator polls this to scale pools.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { listEndings, usualPriorityLists } from '#core/celery/queue-key.ts';
@@ -7,7 +9,9 @@ import type { BrokerDepths, DepthsWanted, LinesDepth, StoredRules } from '../../
 import { readDepthsLua } from '../../lua-scripts.ts';
 import { parseLeases, parseTaken, partsOf, type Flat } from './parse-depths.ts';
 
-/** How many queues one call covers: a script blocks all other clients. All calls of one reading are sent together. */
+/**
+ * How many queues one call covers, since a script blocks all other clients. All calls of one reading are sent together.
+ */
 const queuesPerCall = 200;
 
 const readDepths = redisScript(readDepthsLua);
@@ -18,17 +22,17 @@ export interface RedisDepthsWanted extends DepthsWanted {
 }
 
 export interface RedisDepths extends Omit<BrokerDepths, 'unread'> {
-  /** The books of Celery workers. `taken` does not count their messages. */
+  /** The unacked sets of Celery workers. `taken` does not count their messages. */
   readonly books: readonly BookTags[];
 }
 
-/** The messages that a Celery worker holds. */
+/** The tags of the messages that one Celery worker holds. */
 export interface BookTags {
   readonly name: string;
   readonly count: number;
   /** Empty if there are too many to read in one call. */
   readonly tags: readonly string[];
-  /** How long ago the worker last reported. Undefined if it has not yet, or if all books are empty. */
+  /** How long ago the worker last reported. Undefined if it has not yet, or if all unacked sets are empty. */
   readonly silentSeconds?: number;
 }
 
@@ -58,7 +62,7 @@ export async function readBrokerDepths(
   };
 }
 
-/** What the script says of the queues of one call. */
+/** The script's reply for the queues of one call. */
 interface Reply extends ReplyOnWorkers {
   readonly waiting: readonly number[];
   readonly takenEver: readonly number[];
@@ -67,7 +71,7 @@ interface Reply extends ReplyOnWorkers {
   readonly lines: readonly string[];
 }
 
-/** What it says in the first call only. */
+/** The fields that only the first call returns. */
 interface ReplyOnWorkers {
   readonly taken?: Flat;
   readonly servedElsewhere?: readonly string[];

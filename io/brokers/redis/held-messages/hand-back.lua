@@ -1,7 +1,9 @@
--- Moves messages from a book to the front of their lists, and returns how many. The last one ends up first.
+-- Requeues messages: moves them from an in-flight record (`book`) to the front of their lists, wakes idle workers, and
+-- returns the number moved. The last message ends up first.
 --
--- KEYS: the book and its index. ARGV: for each message its tag, its list, its queue's bell (empty: no worker waits for
--- this list) and its text.
+-- KEYS: the in-flight record and its index.
+-- ARGV: for each message its tag, its list, its queue's wake-up list (`bell`; empty if no worker waits for this list)
+-- and its text.
 
 --include ../ring.lua
 
@@ -9,8 +11,8 @@ local book, index = KEYS[1], KEYS[2]
 local moved, bells = 0, {}
 for i = 1, #ARGV, 4 do
   local tag, list, bell, text = unpack(ARGV, i, i + 3)
-  -- If the key has another type, the message stays in the book, or it would be lost. If the tag is gone, another client
-  -- has moved the message.
+  -- If the list's key has another type, the message stays in flight, or it would be lost. If the tag is missing,
+  -- another client has moved the message.
   if type(redis.pcall('LLEN', list)) == 'number' and redis.call('HDEL', book, tag) == 1 then
     redis.call('RPUSH', list, text)
     redis.call('ZREM', index, tag)

@@ -1,10 +1,12 @@
--- Returns the tags that a book has for one pod, so that its worker can compare them with what it really holds.
+-- Returns the delivery tags that an in-flight record (`book`) has for one pod, so that its worker can compare them with
+-- the messages that it really holds.
 --
--- KEYS: the book. ARGV: a JSON object.
---   request.podHead    what the pod's tags begin with
---   request.void       the worker's key `BrokerKeys.void`
---   request.voidBelow  optional: the worker has given up a request for messages, which may still be on its way. From now
---                      on, `take.lua` gives nothing to a request whose first number is below this one.
+-- KEYS: the in-flight record.
+-- ARGV: a JSON object.
+-- - request.podHead: the prefix of the pod's tags.
+-- - request.void: the worker's key `BrokerKeys.voidedClaims`.
+-- - request.voidBelow: optional. The worker has abandoned a claim request, which may still arrive. From now on,
+--   `take.lua` returns nothing to a request whose first tag number is below this one.
 
 --include ../../../redis/bounded-writes.lua
 

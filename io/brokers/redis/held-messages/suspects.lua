@@ -1,15 +1,17 @@
--- The part of `take.lua` for suspects of a death (`core/celery/suspicion.ts`). They come first, but only a worker with
--- few enough tasks gets one. If all workers are busy, one of them makes room: it takes nothing else until the suspect
--- fits or another worker has it. The others skip the suspect.
+-- Part of `take.lua`: handles suspects, the tasks that were running when a worker died (`core/celery/suspicion.ts`).
+-- They are claimed first, but only by a worker that runs few enough other tasks. If all workers are busy, one of them
+-- frees slots: it claims nothing else until the suspect fits or another worker has it. The other workers skip the
+-- suspect.
 
--- A busy worker that makes room has to say so again within this time. After that another worker may do it.
+-- A busy worker that frees slots must renew that role within this time. After that another worker may take it over.
 local MAKE_ROOM_MS = 10000
--- How many messages of one list are skipped to reach those behind them.
+-- Maximum number of messages in one list that are skipped to reach those behind them.
 local MOST_SKIPPED = 100
--- Skipping makes the server copy messages. For each so many bytes, the list is closed to busy workers for a millisecond.
+-- Skipping makes the server copy messages. To limit that cost, the list is closed to busy workers for one millisecond
+-- per this many bytes.
 local SKIPPED_BYTES_A_MS, LONGEST_CLOSED_MS = 16384, 10000
 
--- A mark counts only while its death is unexplained.
+-- A message counts as a suspect only while the death that it names is under investigation.
 local function suspicionIn(text)
   local at = string.find(text, '"arpeggio_suspect":', 1, true)
   if not at then return end
@@ -34,7 +36,8 @@ local function deathThatCloses(list)
   return death and redis.call('HEXISTS', worker.deaths, death) == 1 and death
 end
 
--- Judges a message that has left its list. One that this worker may not run is kept for `putBackSkipped`.
+-- Decides whether this worker may run a message that was popped from its list. If not, it is retained for
+-- `putBackSkipped`.
 local function mayRun(list, text)
   local death, atOnce = suspicionIn(text)
   if atWork + taken >= math.min(room, atOnce or room) then
@@ -54,7 +57,7 @@ local function putBackSkipped(list)
   if not list.skipped then return end
   local copiedBytes = 0
   for at = #list.skipped, 1, -1 do
-    -- Lines keep a message until it is taken.
+    -- A parked message stays in its per-key queue until it is claimed, so it need not be pushed back.
     if not list.lines then redis.call('RPUSH', list.key, list.skipped[at]) end
     copiedBytes = copiedBytes + #list.skipped[at]
   end

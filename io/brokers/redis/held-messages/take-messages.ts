@@ -1,3 +1,5 @@
+// Claims messages from Redis for one TypeScript worker process. It builds the request for `take.lua`, rotates or
+// weights the order of the queues, and turns the reply into deliveries.
 import type { Redis } from 'ioredis';
 import { listEndings } from '#core/celery/queue-key.ts';
 import { inWeightedOrder } from '#core/traffic/weighted-order.ts';
@@ -16,16 +18,18 @@ export interface RedisClaimsOptions {
   readonly client: Redis;
   readonly keys: BrokerKeys;
   readonly lists: QueueLists;
-  /** Wire names. */
+  /** The wire names of the queues. */
   readonly queues: readonly string[];
   readonly podUid: string;
   /** `<podUID>.<n>`. */
   readonly incarnation: string;
-  /** RabbitMQ is the broker. */
+  /** Set if RabbitMQ is the broker. */
   readonly parks?: boolean;
 }
 
-/** One claim: the most messages, the number in the first tag, and the number of tasks that the worker runs. */
+/**
+ * One claim: the maximum number of messages, the number in the first tag, and the number of tasks that the worker runs.
+ */
 export interface Claim {
   readonly most: number;
   readonly first: number;
@@ -34,18 +38,18 @@ export interface Claim {
 
 export interface Claimed {
   readonly deliveries: readonly Delivery[];
-  /** Whether there were messages that this worker may not take now. */
+  /** Whether there were messages that this worker may not claim now. */
   readonly leavesSome: boolean;
-  /** Whether this worker must take nothing else until it has room for a suspect. */
+  /** Whether this worker must claim nothing else until it has freed enough slots for a suspect. */
   readonly makesRoom: boolean;
-  /** What may still be taken now from the queues that have rules. */
+  /** How many tasks may still be claimed now from each queue that has limits. */
   readonly left: ReadonlyMap<string, Left>;
-  /** With a queue that has `perKey` or `unique`: when to claim again, even if no list gets a message. */
+  /** Set if a queue has `perKey` or `unique`: the time until the next claim, even if no list gets a message. */
   readonly againMs?: number | undefined;
   readonly parking: readonly Parking[];
 }
 
-/** A queue of RabbitMQ with `perKey` or `unique`, and whether the worker has to park its messages. */
+/** A keyed queue on RabbitMQ, and whether this worker has to park its messages. */
 export interface Parking {
   readonly queue: string;
   readonly listens: boolean;
@@ -59,13 +63,13 @@ export const nothingClaimed: Claimed = {
   parking: [],
 };
 
-/** How many tasks may still be taken from a queue. If none, `againMs` says when to look again. */
+/** How many tasks may still be claimed from a queue. If none, `againMs` is the time until the next poll. */
 export interface Left {
   readonly count: number;
   readonly againMs: number;
 }
 
-/** What `take.lua` says beside the messages. */
+/** What `take.lua` returns besides the messages. */
 interface Facts {
   readonly rests?: true;
   readonly leavesSome?: true;
@@ -80,15 +84,15 @@ interface Facts {
   readonly weights?: readonly { readonly queue: string; readonly weight: number }[];
 }
 
-/** Claims messages for one worker process, the most urgent first, from its queues in turn. */
+/** Claims the most urgent messages first, round-robin over the worker's queues. */
 export class RedisClaims {
   readonly #options: RedisClaimsOptions;
-  /** Wire names. */
+  /** The wire names of the queues. */
   queues: readonly string[];
-  /** By queue, as the latest claim found them. Those without one have the weight 1. */
+  /** The weight of each queue, as the latest claim found it. Default: 1. */
   weights: ReadonlyMap<string, number> = new Map();
   #turn = 0;
-  /** The input `worker` of the script. */
+  /** The script's argument `worker`. */
   readonly #worker: string;
 
   constructor(options: RedisClaimsOptions) {
@@ -109,7 +113,7 @@ export class RedisClaims {
     });
   }
 
-  /** Undefined while this pod rests. Throws `BrokerUnavailable`. */
+  /** Returns undefined while this pod is cordoned. Throws `BrokerUnavailable`. */
   async claimMessages(claim: Claim): Promise<Claimed | undefined> {
     const { client, keys, lists, incarnation } = this.#options;
     const queues = this.#inTurn();

@@ -44,7 +44,7 @@ local book, index = KEYS[1], KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local first, most, atWork = request.first, request.most, request.atWork
 local answer, facts, taken, bytes = {''}, {}, 0, 0
--- How many tasks the worker may have with the suspects that it gets.
+-- How many tasks the worker may run concurrently, given the suspects that it claims.
 local room = math.huge
 
 local function note(name, fact)
@@ -52,7 +52,7 @@ local function note(name, fact)
   table.insert(facts[name], fact)
 end
 
--- Usually none of these keys exists, or only one. They are looked for one by one only until all are found.
+-- Usually none of these keys exists, or only one. They are checked individually only until all that exist are found.
 local revokedKey = worker.lists .. 'REVOKED_KEY'
 local unfound = redis.call('EXISTS', worker.rules, revokedKey, worker.marks, worker.deaths, worker.rest, worker.void)
 local function has(key)
@@ -64,15 +64,15 @@ local hasRules = has(worker.rules)
 local revokes = {prefix = worker.lists, hasRevokes = has(revokedKey), hasMarks = has(worker.marks)}
 local mayBeRevoked, hasDeaths = revokes.hasRevokes or revokes.hasMarks, has(worker.deaths)
 if has(worker.rest) then most, facts.rests = 0, true end
--- The worker has given this request up, and nobody would hear the answer (`list-tags.lua`).
+-- The worker has abandoned this request, and nobody would read the reply (`list-tags.lua`).
 if unfound > 0 and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
 
--- A server that takes no writes can still say that nothing waits.
+-- `pcall`, so that a server that refuses writes can still report that nothing waits.
 for _, tag in ipairs(request.ended or {}) do
   if type(redis.pcall('HDEL', book, tag)) == 'table' then facts.keepsEnded = true else redis.call('ZREM', index, tag) end
 end
 
--- The lists that have messages, by step. A key of another type counts as empty.
+-- The lists that have messages, by priority step. A key of another type counts as empty.
 local queues, listsByStep, isAnyFilled = {}, {}, false
 local function look(queue, s, key)
   local length = redis.pcall('LLEN', key)
@@ -105,8 +105,8 @@ local function lookIntoLists(queue)
   end
 end
 local time = hasRules and redis.call('TIME')
--- The lines of a queue stand for all its lists, in the step of their next message.
--- Returns whether that step comes after `step`.
+-- Adds a queue's per-key queues in place of all its lists, at the priority step of their next message. Returns whether
+-- that step comes after `step`.
 local function placeLines(queue, step)
   local lines = queue.lines
   local rank, s = lines.nextRank(), 1
@@ -131,7 +131,7 @@ for q, name in ipairs(request.queues) do
 end
 time = time or (isAnyFilled and redis.call('TIME'))
 revokes.nowMs = mayBeRevoked and time and time[1] * 1000 + time[2] / 1000
--- If the book has another type, the script fails here, before it has taken anything.
+-- If the in-flight record has another type, the script fails here, before it has claimed anything.
 if isAnyFilled then redis.call('HLEN', book) end
 
 local function roomLeft()
@@ -151,8 +151,8 @@ local entries = {}
 local function enterInBook()
   if #entries == 0 then return end
   redis.call('HSET', book, unpack(entries))
-  -- Redis seeks the position in a small sorted set from its start, so the latest tag goes in first.
-  -- Whole seconds: Redis would parse every fraction in such a set for each member that it adds.
+  -- Redis searches a small sorted set from its start, so the latest tag is inserted first. Scores are whole seconds,
+  -- because Redis would parse every fractional score of such a set for each member that it adds.
   local scores, count = {}, #entries
   for at = 1, count, 2 do scores[at], scores[at + 1] = time[1], entries[count - at] end
   redis.call('ZADD', index, unpack(scores))
@@ -165,7 +165,8 @@ local function isObject(text)
   return string.find(text, '^%s*{') and string.find(text, '}%s*$', -100)
 end
 
--- `Revoked` or `Expired` if the worker will discard the message. Only a rate makes it worth while to look for an expiry.
+-- Returns `Revoked` or `Expired` if the worker will discard the message. Checking for an expiry is worthwhile only
+-- under a rate limit.
 local function discardReason(queue, text)
   if not (mayBeRevoked or queue.hasRate) then return end
   if queue.checkedText ~= text then
@@ -180,7 +181,8 @@ end
 local function mayDiscardNext(list)
   local queue = list.queue
   if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or roomLeft() <= 0 then return false end
-  -- The text of the rules (`rulesText`) begins with 1 if the queue is paused. A queue without rules has no limit to pass.
+  -- The text of the rules (`rulesText`) starts with 1 if the queue is paused. A queue without rules has no limit to
+  -- bypass.
   if not queue.rule or string.sub(queue.rule, 1, 1) == '1' then return false end
   return discardReason(queue, redis.call('LINDEX', list.key, -1) or '')
 end
@@ -190,10 +192,10 @@ local function nextTag(queue)
   return queue.tagHead .. format(':%d', first + taken)
 end
 
--- A message that is merged or will be discarded runs no task, so the limits of its queue do not count it.
+-- A duplicate, or a message that will be discarded, runs no task, so it does not count toward the limits of its queue.
 local function take(list, text, tag, isMerged)
   local queue, at = list.queue, #entries
-  -- Whoever reads the book finds JSON there, also for a text that is no message.
+  -- The in-flight record always contains JSON, even for a text that is not a message.
   entries[at + 1], entries[at + 2] = tag, '[' .. (isObject(text) and text or cjson.encode(text)) .. queue.entryEnd
   local reason = discardReason(queue, text)
   if isMerged or reason then queue.uncounted = queue.uncounted + 1 else queue.tags[#queue.tags + 1] = tag end
@@ -203,13 +205,13 @@ local function take(list, text, tag, isMerged)
   end
   answer[taken * 2 + 2], answer[taken * 2 + 3] = list.number, text
   taken, bytes = taken + 1, bytes + #text
-  -- Lua can pass only some thousands of arguments at once.
+  -- Lua can pass only a few thousand arguments in one call.
   if at >= 998 then enterInBook() end
 end
 
 --include suspects.lua
 
--- Each merged message gets a copy of a result, which may be long.
+-- Each duplicate carries a copy of a result, which may be large.
 local MOST_MERGED_BYTES = 4 * 1024 * 1024
 
 local function takeFromLines(list, share)
@@ -230,7 +232,7 @@ local function takeFromLines(list, share)
   return taken - before
 end
 
--- Takes up to `share` messages from a list, and returns how many.
+-- Claims up to `share` messages from a list, and returns how many.
 local function takeFrom(list, share)
   if list.lines then return takeFromLines(list, share) end
   local before = taken
@@ -268,7 +270,7 @@ if isAnyFilled then
   if hasDeaths then eachList(putBackSkipped) end
   enterInBook()
 end
--- The operator removes the empty book of a worker that it has not heard from.
+-- Register the unacked set again, since the operator deletes the empty set of a worker that has not reported.
 if taken > 0 and worker.enlisting then redis.call('HSETNX', unpack(worker.enlisting)) end
 
 for _, queue in ipairs(queues) do
@@ -292,7 +294,7 @@ for _, queue in ipairs(queues) do
   end
   local hasMore = (hasMessages and isOpen) or hasMerged
   if hasMore and taken > 0 then facts.hasMore = true end
-  -- The bell has woken this worker. It rings again for the next one if something is left.
+  -- The wake-up list has woken this worker. If messages remain, wake the next one.
   if worker.bells then
     redis.call('DEL', worker.bells .. queue.name)
     if hasMore then ring(worker.bells .. queue.name) end

@@ -1,5 +1,9 @@
--- What all searches do with the messages that they have read. ARGV: the prefix of the keys, the queue, the two parts of
--- the cursor, 1 for marks in the lines, the name of a drop or nothing, the most messages to hand over, the wanted lines.
+-- Shared code of the scripts that search a queue's waiting, parked and scheduled messages for `redis-search.ts`. It
+-- summarizes each message that they read as one line (fingerprint or `mark`, task name, id), and returns the wanted
+-- messages. For a drop, which deletes them, it also stores them until their results are written.
+--
+-- ARGV: the key prefix, the queue, the two parts of the cursor, 1 to include marks in the summaries, the name of a drop
+-- or an empty string, the maximum number of messages to return, and the summaries of the wanted messages.
 -- KEYS: the lists whose messages come before these, as the parked ones do.
 --include ../../../redis/reserve.lua
 local queue, withMarks, dropName, room = ARGV[2], ARGV[5] == '1', ARGV[6], tonumber(ARGV[7])
@@ -20,7 +24,8 @@ local function afterBody(text)
   local message = at and decoded('{' .. string.sub(text, at))
   return message and message.headers and message or #text <= FETCHED_BYTES and decoded(text) or {}
 end
--- The name and the id, each as within the quotes of JSON. Decoding is exact and slow, so Celery's own order comes first.
+-- Returns the task name and the id, each JSON-escaped. Decoding is exact but slow, so a pattern for Celery's own order
+-- of headers is tried first.
 local function nameAndId(text)
   local at = string.find(text, '"headers":', 1, true)
   if at then
@@ -58,8 +63,9 @@ local function countBefore(first)
   for i = first, #KEYS do count = count + redis.call('LLEN', KEYS[i]) end
   return count
 end
--- Makes a line of each text: mark, name and id with tabs between. With wanted lines it ends at the last of those that there
--- is room for. Returns the lines, the wanted messages, which offsets are dropped, and how many had to stay.
+-- Summarizes each text as a line of mark, name and id, separated by tabs. If summaries are wanted, it stops at the last
+-- wanted one that fits into the reply. Returns the summaries, the wanted messages, which offsets are dropped, and how
+-- many could not be dropped.
 local function answer(texts, markAt)
   local wanted, lines, found, dropped, stayed, last = {}, {}, {}, {}, 0, #ARGV > 7 and 0 or #texts
   for i = 8, #ARGV do wanted[ARGV[i]] = true end

@@ -1,3 +1,5 @@
+// Access to drops in Redis. A drop is a batch of waiting messages that a user has deleted from a queue. Redis retains
+// them until their outcomes are stored, so that the operator can finish a drop that was interrupted.
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../../broker-keys.ts';
 import type { Drop } from '../../waiting-search.ts';
@@ -10,7 +12,7 @@ interface Place {
 
 const MOST_DROPS = 100;
 
-/** The messages that one call has taken out of a queue. The name is a UUID, a blank and the queue. */
+/** The messages that one call has removed from a queue. The name is a UUID, a space and the queue. */
 export function dropNamed({ client, prefix }: Place, name: string): Drop {
   const { drops } = new BrokerKeys(prefix);
   const key = `${drops}:${name}`;
@@ -24,7 +26,7 @@ export function dropNamed({ client, prefix }: Place, name: string): Drop {
   };
 }
 
-/** Some drops that began at least so long ago and were not forgotten. */
+/** Returns some unfinished drops that started at least `forSeconds` ago. */
 export async function dropsLeft(place: Place, forSeconds: number): Promise<readonly Drop[]> {
   const { client, prefix } = place;
   const found = await answered(client.zrange(new BrokerKeys(prefix).drops, '0', String(MOST_DROPS - 1), 'WITHSCORES'));

@@ -1,3 +1,5 @@
+// Scans Redis for stray queues: those in which tasks wait although no TaskQueue describes them. The scan is bounded,
+// and says if it may have missed some.
 import { prioritySeparator } from '#core/celery/queue-key.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
 import { BrokerUnavailable } from '../../broker.ts';
@@ -28,8 +30,8 @@ interface Search {
 }
 
 /**
- * The queues in which tasks wait, other than the known ones. They are found by the bindings that Celery clients store, not
- * by their lists: a list `ml:mail` may be the queue of somebody with a longer prefix, but a binding cannot be mistaken so.
+ * Finds the queues with waiting tasks, other than the known ones. It uses the bindings that Celery clients store, not
+ * the lists: a list `ml:mail` may belong to an app with a longer key prefix, whereas a binding is unambiguous.
  */
 export async function otherQueuesOnRedis(
   options: QueueListsOptions,
@@ -89,7 +91,8 @@ async function collectBound(
   const reading = exchanges.map(async (exchange) => {
     const read = client.srandmember(keys.binding(exchange), MOST_QUEUES + 1);
     for (const binding of await answered(read).catch(unlessWrongType([]))) {
-      // A binding is a routing key, a pattern and a queue. With an unknown separator, the name of the exchange has to do.
+      // A binding is a routing key, a pattern and a queue. If the separator is unknown, the exchange's name is used
+      // instead.
       const queue = binding.split(told?.separator ?? prioritySeparator)[2];
       names.add(exchange).add(queue ?? exchange);
     }
@@ -97,7 +100,7 @@ async function collectBound(
   await Promise.all(reading);
 }
 
-/** Zero if none of the next messages names a task, as in the queue of a client's replies. */
+/** The number of waiting messages. Zero if none of the next ones names a task, as in a client's reply queue. */
 async function countTasks(options: QueueListsOptions, queue: string): Promise<number> {
   const { waiting } = contentsOnRedis(options, queue);
   const count = await waiting.count();

@@ -1,3 +1,5 @@
+// A resumable search through all waiting messages of a queue on Redis, with which users list, find or delete tasks. For
+// each page it first reads one-line summaries, and then fetches only the messages that match.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as rest } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
@@ -15,7 +17,7 @@ const searchQueue = redisScript(searchQueueLua);
 const searchParked = redisScript(searchParkedLua);
 const searchSchedule = redisScript(`local prefix = ARGV[1]${scheduleFunctionsLua}${searchScheduleLua}`);
 
-/** The names in a place take so many characters at most, because a place travels in a URL. */
+/** Maximum length of the task names in a search position, because a position is passed in a URL. */
 const NAME_CHARACTERS = 3_000;
 
 export interface SearchedQueue {
@@ -36,23 +38,23 @@ interface Trail {
   names: NameCounts;
 }
 
-/** These stand for the schedule and for the parked messages among the names of lists. */
+/** Pseudo list names for the schedule and for the parked messages. */
 const [schedule, parked] = ['', '\n'];
 const beginning: SearchPlace = { stage: 0, done: [], trails: [] };
 
 /**
- * Goes through the parked messages of a queue, its lists, its schedule, and then what has come to the first two since. So
- * it also finds a message that moves between them meanwhile. No call to Redis covers more than a thousand messages.
+ * Reads a queue's parked messages, its lists, its schedule, and then what has arrived in the first two since. So it
+ * also finds a message that moves between them meanwhile. No call to Redis covers more than a thousand messages.
  */
 export class RedisSearch implements WaitingSearch {
   readonly #queue: SearchedQueue;
   readonly #order: SearchOrder;
   readonly #trails: Map<string, Trail>;
   #stage: number;
-  /** Undefined before the stage has begun. */
+  /** The lists of the current stage. Undefined before the stage has started. */
   #lists: readonly string[] | undefined;
   #hasParked = false;
-  /** What was read to its end in this stage. */
+  /** The lists that were read to their end in this stage. */
   #done: readonly string[];
 
   constructor(queue: SearchedQueue, order: SearchOrder, { stage, done, trails }: SearchPlace = beginning) {
@@ -91,11 +93,12 @@ export class RedisSearch implements WaitingSearch {
     const begunAtMs = performance.now();
     const page = await this.#call(list, wanted, { room, name });
     if (page === undefined) return { found: [], looked: 0, stayed: 0 };
-    // Workers were faster.
+    // Workers have claimed the messages in the meantime.
     if (page[4] === '') return this.#pass(list, look);
     const step = this.#pass(list, page);
     if (name === '' || step.found.length === 0) return step;
-    // A removal from the middle of a long list takes the server long. Others get at least half of its time.
+    // Removing from the middle of a long list is slow, so pause to leave other clients at least half of the server's
+    // time.
     await rest(Math.min(200, performance.now() - begunAtMs));
     return { ...step, drop: dropNamed(this.#queue, name) };
   }
@@ -112,7 +115,7 @@ export class RedisSearch implements WaitingSearch {
     return undefined;
   }
 
-  /** Undefined while the last message that was read has moved and is not found again. */
+  /** Returns undefined while the last message that was read has moved and is not found again yet. */
   async #call(list: string, wanted: readonly string[], { room = 1, name = '' } = {}): Promise<Page | undefined> {
     const { prefix, queue } = this.#queue;
     const trail = this.#trailOf(list);
@@ -130,7 +133,7 @@ export class RedisSearch implements WaitingSearch {
     return searchQueue.run(client, [list, ...this.#before(list)], args);
   }
 
-  /** Moves the cursor behind a page, and counts its names. */
+  /** Moves the cursor past a page, and counts its task names. */
   #pass(list: string, page: Page): SearchStep {
     const [number, mark, passed, before, , entries, stayed, isEnd] = page;
     const trail = this.#trailOf(list);
@@ -149,7 +152,7 @@ export class RedisSearch implements WaitingSearch {
   #foundOf(list: string, [, mark, bytes, head, tail, facts]: Entry, position: number): FoundMessage {
     const entry = { mark, bytes, head, tail: tail ?? undefined };
     if (list === schedule) return { entry, position, isScheduled: true, ahead: [] };
-    // Keys take turns, so the messages that came earlier need not be ahead.
+    // Keys are served round-robin, so the messages that arrived earlier need not be ahead.
     if (facts !== undefined)
       return { entry, position, isScheduled: false, ahead: [], parked: JSON.parse(facts) as ParkedFacts };
     const names = NameCounts.sumOf([parked, ...this.#before(list), list].map((each) => this.#trailOf(each).names));

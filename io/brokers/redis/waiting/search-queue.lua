@@ -1,13 +1,16 @@
--- Reads on in a list of a queue (KEYS[1]), from its oldest message to its newest. The cursor is the number of messages that
--- were read, and the mark of the last. Workers take from that end all the time, so the mark is looked for first.
--- Returns the next cursor, then nothing if the mark was not found yet, or else: how many messages of the list and of the queue
--- come before the first line, the lines, the wanted messages, how many had to stay, and 1 at the end of the list.
+-- Searches one page of a queue's Redis list (KEYS[1]), from its oldest message toward its newest, and optionally
+-- deletes the matches. The cursor is the number of messages read so far and the fingerprint (`mark`) of the last one.
+-- Workers keep claiming from that end, so the script first locates that message again.
+--
+-- Returns the next cursor, and nothing more if the message was not located yet. Otherwise it also returns how many
+-- messages of the list and of the queue precede the page, the summaries, the wanted messages, how many could not be
+-- dropped, and 1 at the end of the list.
 --include answer.lua
 local list, passed, anchor = KEYS[1], tonumber(ARGV[3]), ARGV[4]
 local length = redis.call('LLEN', list)
 local function nth(number) return redis.call('LINDEX', list, -math.max(1, math.min(number, length))) or '' end
 local near = nth(passed)
--- Redis copies all that is asked for, so long messages come in short pages.
+-- Redis copies all that is requested, so large messages come in short pages.
 local most = math.max(1, math.min(PAGE, math.floor(pageBytes / math.max(1, #near, #nth(passed + 1), #nth(passed + PAGE)))))
 local function findAnchor(high, low)
   for from = high, low, -200 do
@@ -17,17 +20,17 @@ local function findAnchor(high, low)
   end
 end
 if passed > 0 and (passed > length or mark(near) ~= anchor) then
-  -- A message that a worker returns moves the mark the other way.
+  -- A requeued message moves the cursor's message the other way.
   local high = math.min(length, passed + math.floor(most / 16))
   local low = math.max(1, high - most + 1)
   passed = findAnchor(high, low)
   if not passed and low > 1 then return {low - 1, anchor} end
-  -- The marked message has left. If workers took it, so have all before it.
+  -- The cursor's message has left the list. If workers claimed it, they have claimed all before it too.
   passed = passed or 0
 end
 local newestFirst, texts = passed < length and redis.call('LRANGE', list, -math.min(length, passed + most), -passed - 1) or {}, {}
 for at = 1, #newestFirst do texts[at] = newestFirst[#newestFirst + 1 - at] end
--- Each write walks to its place from the nearer end of the list.
+-- Limit the removals, because each write walks to its position from the nearer end of the list.
 local distance = math.min(passed, length - passed)
 if dropName ~= '' then room = math.min(room, math.max(16, math.floor(25000000 / (distance + 1)))) end
 local made, count = answer(texts, function(at) return mark(texts[at]) end), 0

@@ -1,5 +1,6 @@
--- Like search-queue.lua, for the schedule of a queue in the order of time. It follows the functions of the schedule. The
--- cursor is the time and the mark of the last message that was read.
+-- Searches one page of a queue's scheduled messages in the order in which they are due, and optionally deletes the
+-- matches. The request and reply are those of `search-queue.lua`. It is appended to `schedule-functions.lua`. The
+-- cursor is the due time and the entry id (`mark`) of the last message read.
 --include answer.lua
 local _, due = keysOf(queue)
 local dueAt, anchor = tonumber(ARGV[3]), ARGV[4]

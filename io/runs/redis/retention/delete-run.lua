@@ -1,5 +1,6 @@
--- Deletes the state of an ended run. Its 48 bits stay reserved while results with those bits exist.
--- Its own ARGV: for how many milliseconds they do, or '' if that is unknown.
+-- Deletes the state of an ended run for the garbage collector. Its 48-bit run id stays reserved while results with that
+-- id exist.
+-- ARGV, after those of `ended-run.lua`: for how many milliseconds they will, or '' if that is unknown.
 --include ended-run.lua
 redis.call('UNLINK', head, slots, kept, outbox)
 redis.call('HDEL', index, uid)

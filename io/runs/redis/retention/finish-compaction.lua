@@ -1,11 +1,13 @@
--- Records in the index that a run is compacted. Its own ARGV: the revision that its status shows; '1' if no round can
--- follow, so that it needs no texts any more; and the key of its tombstone if no worker will ask for a claim, or else ''.
+-- The garbage collector's last step in compacting an ended run: marks it as compacted in the namespace's index, and
+-- deletes its retained results if it cannot be retried.
+-- ARGV, after those of `ended-run.lua`: the revision that its status shows; '1' if no further round can follow; and the
+-- key of its tombstone if no worker will try to claim a step any more, or else ''.
 --include ended-run.lua
 if ARGV[5] == '1' then
   redis.call('UNLINK', kept)
   redis.call('HSET', head, 'final', '1')
 end
--- A tombstone is a record that has only its owner (`objectless/redis/write.lua`).
+-- A tombstone is the record of a worker-driven run with only the field `owner` (`io/objectless/redis/write.lua`).
 if ARGV[6] ~= '' and redis.call('HLEN', ARGV[6]) == 1 and redis.call('TTL', ARGV[6]) > TOMBSTONE_SECONDS then
   redis.call('EXPIRE', ARGV[6], TOMBSTONE_SECONDS)
 end

@@ -1,4 +1,5 @@
--- Reads the texts of a run, also those that references stand for. KEYS: head, kept, references. ARGV: fields.
+-- Reads the results and errors that a run retains. Where compaction has replaced one with a reference
+-- (`reference.lua`), it is read from the task's stored result. KEYS: head, kept, references. ARGV: the fields.
 --include reference.lua
 local head, kept, references = unpack(KEYS)
 local texts, rev = redis.call('HMGET', kept, unpack(ARGV)), redis.call('HGET', head, 'rev')

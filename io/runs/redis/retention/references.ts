@@ -1,4 +1,6 @@
-// An ended run that can be retried keeps references to its tasks' stored results in place of copies (`reference.lua`).
+// To save memory, an ended run that can still be retried keeps references to its tasks' stored results instead of
+// copies (`reference.lua`). This file reads through those references, and releases them when the run is retried or
+// deleted.
 import type { Redis } from 'ioredis';
 import { readRunTextsLua, releaseReferencesLua } from '../../../brokers/lua-scripts.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
@@ -12,7 +14,7 @@ export interface ReferringRun {
   readonly uid: string;
 }
 
-/** Deletes all references of a run. The results then expire when they would have without them. */
+/** Deletes all references of a run, and restores the original expiry of their results. */
 export async function releaseReferences(run: ReferringRun, texts: 'Restore' | 'Discard'): Promise<void> {
   let cursor: string | null = '0';
   while (cursor !== null) {
@@ -21,7 +23,7 @@ export async function releaseReferences(run: ReferringRun, texts: 'Restore' | 'D
   }
 }
 
-/** The texts of these fields, whether the run keeps them or refers to them. */
+/** The texts of these fields, whether the run retains a copy or a reference. */
 export function readTextsOrReferred(run: ReferringRun, fields: readonly string[]): Promise<(string | null)[]> {
   return scripts.read.run(run.client, keysOf(run), fields) as Promise<(string | null)[]>;
 }

@@ -1,6 +1,7 @@
--- Deletes some references of a run, and gives their results the expiry back that they had.
--- KEYS: head, kept, references. ARGV: a cursor, and '1' if the run gets its texts back. Returns the next cursor, or false
--- when no reference is left.
+-- Deletes a batch of a compacted run's references to stored task results (`reference.lua`), and restores the original
+-- expiry of those results.
+-- KEYS: head, kept, references. ARGV: a cursor, and '1' to copy the results back into the run. Returns the next cursor,
+-- or false when no reference remains.
 --include reference.lua
 local head, kept, references = unpack(KEYS)
 local rev = ARGV[2] == '1' and redis.call('HGET', head, 'rev')

@@ -1,9 +1,11 @@
--- Replaces kept texts by references, and makes those results last as long as the run's keys.
--- Its own ARGV: pairs of a field and the key of its result. Returns how many pairs it has handled.
+-- Compacts an ended run: replaces its copies of task results with references to Celery's result keys (`reference.lua`),
+-- and extends the TTL of those to that of the run.
+-- ARGV, after those of `ended-run.lua`: pairs of a field and the key of its result. Returns how many pairs it has
+-- handled.
 --include ended-run.lua
 --include reference.lua
 
--- A reference takes about half of this.
+-- Shorter texts are not worth replacing: a reference takes about half of this.
 local shortestText = 256
 local time, runMs = redis.call('TIME'), redis.call('PTTL', head)
 local nowMs = time[1] * 1000 + math.floor(time[2] / 1000)

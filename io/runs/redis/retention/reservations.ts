@@ -1,11 +1,12 @@
-// An ended run reserves its 48 bits for as long as clients can read its results, also after its state was deleted.
+// Reads the reservations of run ids. Task ids contain their run's 48-bit id, so an ended run reserves that id for as
+// long as clients can read its results, even after its state was deleted.
 import type { Redis } from 'ioredis';
 import { run48Of } from '#core/base/task-id.ts';
 import { RunKeys } from '../../run-keys.ts';
 
 const batchSize = 500;
 
-/** Those of these runs that have such a reservation, by UID. */
+/** Returns those of the runs that still have a reservation, by UID. */
 export async function readReservations(
   client: Redis,
   prefix: string,

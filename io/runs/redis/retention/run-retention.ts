@@ -1,5 +1,6 @@
-// Frees what ended runs hold in Redis. `operator/maintenance/collect-runs.ts` decides which runs, and when. Every call may be
-// repeated or interrupted, and none changes a run that is registered as live.
+// The Redis side of garbage collection for ended runs: compacts their state, and later deletes it.
+// `operator/maintenance/collect-runs.ts` decides which runs, and when. Every call is idempotent and may be interrupted,
+// and none changes a run that is registered as live.
 import type { Redis } from 'ioredis';
 import { recordIdOf, run48Of, shardOf } from '#core/base/task-id.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
@@ -68,7 +69,9 @@ export class RunRetention {
     return runs;
   }
 
-  /** Releases before 0.5.0 kept no index. The past runs of the namespace prove which of their runs are its own. */
+  /**
+   * Adds runs from before 0.5.0, which kept no index. The namespace's history proves which of those runs belong to it.
+   */
   async indexPastRuns(nowMs: number): Promise<void> {
     const { client, prefix, owner } = this.#options;
     const past = await client.zrangebyscore(historyKeys(prefix, owner).ended, nowMs - afterlifeSeconds * 1_000, '+inf');
@@ -77,12 +80,12 @@ export class RunRetention {
       await Promise.all(batch.map((uid) => client.hsetnx(this.#index, uid, '')));
   }
 
-  /** How long the state of each run lasts by itself: 0 if there is none, `Infinity` if it has no expiry. */
+  /** The remaining TTL of each run's state: 0 if there is no state, `Infinity` if it has no expiry. */
   stateLeftMs(uids: readonly string[]): Promise<readonly number[]> {
     return this.#leftMs(uids.map((uid) => this.#keys.head(uid)));
   }
 
-  /** Leaves one copy of each result. */
+  /** Deletes duplicates, so that only one copy of each result remains. */
   async compact(uid: string, { rev, hasSucceeded, ignoredIds = [] }: RunEnd): Promise<void> {
     const run = await readSlots({ ...this.#options, uid });
     if (run?.head.rev === rev) {
@@ -94,8 +97,9 @@ export class RunRetention {
   }
 
   /**
-   * Deletes the state of a run, and leaves the results that a client can read. `clientResultId` is where the client of a
-   * canvas expects the outcome. Until an end is stored there, the run's own outcome is no duplicate and stays.
+   * Deletes the state of a run, and leaves the results that a client can read. `clientResultId` is where the client of
+   * a canvas expects the outcome. Until a final result is stored there, the run's own outcome is no duplicate and
+   * stays.
    */
   async delete(uid: string, clientResultId?: string): Promise<void> {
     const { client, prefix } = this.#options;
@@ -105,7 +109,7 @@ export class RunRetention {
     let resultsMs = Infinity;
     if (run !== undefined) {
       const { ids, readable, duplicates } = resultsAtDeletion(run, await this.#hasEnd(clientResultId));
-      // A run that was cut short has no outcome that says how long its client's results refer to large values.
+      // A run that was interrupted has no outcome that says how long its client's results refer to large values.
       const hasValues = (await client.sismember(prefix + valueRunsKey, uid)) === 1;
       const leftMs = await this.#leftMs((hasValues ? ids : readable).map((id) => this.#resultPrefix + id));
       resultsMs = leftMs.reduce((longest, each) => Math.max(longest, each), 0);
@@ -150,7 +154,7 @@ export class RunRetention {
     return found.map((ms) => (ms === -1 ? Infinity : Math.max(ms, 0)));
   }
 
-  /** Null if the run is live again or has changed (`ended-run.lua`). */
+  /** Resolves to null if the run is live again or has changed (`ended-run.lua`). */
   #change(
     script: RedisScript,
     uid: string,
