@@ -2,7 +2,7 @@
 // sets.
 import { keptLimits } from '#core/attempts/fold/kept-limits.ts';
 import { defined } from '#core/base/defined.ts';
-import { problemOfPlace } from '#core/connection/identity-places.ts';
+import { validateIdentityLocation } from '#core/connection/identity-places.ts';
 import { identitySourceOf, type IdentitySource } from '#core/connection/pod-identity.ts';
 import { traceRatioOf } from '#core/telemetry/trace.ts';
 import { defaultPayloadLimits, type PayloadLimits } from '#core/base/payload-limits.ts';
@@ -117,9 +117,9 @@ export function parseConfig(env: Environment): Config {
 function parseIdentity(env: Environment): Pick<Config, 'identity' | 'identityPlaces'> {
   const name = 'ARPEGGIO_IDENTITY_PLACES';
   const identityPlaces = parseList(env[name] ?? '', ',');
-  for (const place of identityPlaces) {
-    const problem = problemOfPlace(place);
-    if (problem !== undefined) throw new ConfigError(`${name} holds "${place}", which ${problem}`);
+  for (const location of identityPlaces) {
+    const problem = validateIdentityLocation(location);
+    if (problem !== undefined) throw new ConfigError(`${name} holds "${location}", which ${problem}`);
   }
   return identityPlaces.length === 0 ? {} : { identity: identitySourceOf(env), identityPlaces };
 }

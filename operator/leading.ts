@@ -3,7 +3,7 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import { mayPatchLease, type LeasePlace } from '#io/kube/lease-object.ts';
+import { mayPatchLease, type LeaseLocation } from '#io/kube/lease-object.ts';
 import { Lease } from '#io/kube/lease.ts';
 import { processTimers, rest } from '#io/process-timers.ts';
 import type { Config } from './config.ts';
@@ -25,23 +25,23 @@ export interface LeadingOptions extends Pick<DividingOptions, 'connected'> {
 /** Competes for leadership, and leads whenever it is won, until the signal aborts. */
 export async function runLeading(options: LeadingOptions, signal: AbortSignal): Promise<void> {
   const { client, config, log, reflectors, connected, lead } = options;
-  const place = { client, name: { namespace: config.namespace, name: config.leaseName } };
-  if (config.dividesWork !== false && (await mayDivide(place, log, signal))) {
+  const leaseLocation = { client, name: { namespace: config.namespace, name: config.leaseName } };
+  if (config.dividesWork !== false && (await mayDivide(leaseLocation, log, signal))) {
     const share = new OwnShare(Object.values(reflectors) as readonly Copy[], processTimers);
-    const lease = { ...place, pod: config.podName, unique: randomBytes(6).toString('hex') };
+    const lease = { ...leaseLocation, pod: config.podName, unique: randomBytes(6).toString('hex') };
     const shared = { lease, share, config, log, connected, timers: processTimers };
     return divideWork({ ...shared, lead: (term, isCertain) => lead(term, isCertain, share) }, signal);
   }
   const { durationSeconds } = leaseTimes;
-  const lease = new Lease({ ...place, identity: `${config.podName}_${randomUUID()}`, durationSeconds });
+  const lease = new Lease({ ...leaseLocation, identity: `${config.podName}_${randomUUID()}`, durationSeconds });
   return runLeaderGate({ lease, log, lead: (term, isCertain) => lead(term, isCertain, allNamespaces) }, signal);
 }
 
-async function mayDivide(place: LeasePlace, log: Log, signal: AbortSignal): Promise<boolean> {
+async function mayDivide(leaseLocation: LeaseLocation, log: Log, signal: AbortSignal): Promise<boolean> {
   while (!signal.aborted) {
     try {
-      const mayPatch = await mayPatchLease(place);
-      const message = `the operator may not patch the Lease ${place.name.name}, so one pod leads in all namespaces: to divide them, give it the role of this version's chart and restart it`;
+      const mayPatch = await mayPatchLease(leaseLocation);
+      const message = `the operator may not patch the Lease ${leaseLocation.name.name}, so one pod leads in all namespaces: to divide them, give it the role of this version's chart and restart it`;
       if (!mayPatch) log.warn({}, message);
       return mayPatch;
     } catch (error) {

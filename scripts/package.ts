@@ -17,8 +17,8 @@ import { makeSingleFile } from './single-file.ts';
  * `--single-file` builds only `kubectl-arpeggio` as one executable that needs no Node, and `--wheel` builds the wheel
  * `arpeggio-cli` for this machine.
  */
-const [, , place = 'dist', option] = process.argv;
-const target = resolve(ROOT, place);
+const [, , targetArgument = 'dist', option] = process.argv;
+const target = resolve(ROOT, targetArgument);
 const folder = join(target, 'npm');
 /**
  * The same subfolder as in the repository, so that the `bin` path in the repository's package.json is valid in the

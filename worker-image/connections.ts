@@ -9,7 +9,7 @@ import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { DeathCauses } from '#io/brokers/redis/death-causes.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openConsumer, type WorkerBroker } from '#io/brokers/open-consumer.ts';
-import type { ResultsPlace } from '#io/brokers/redis/redis-settlements.ts';
+import type { ResultsLocation } from '#io/brokers/redis/redis-settlements.ts';
 import { askWhereKnown } from '#io/brokers/redis/unknown-tasks.ts';
 import type { AskWhereKnown } from '#io/brokers/task-places.ts';
 import { KeptLogs } from '#io/logs/kept-logs.ts';
@@ -62,7 +62,7 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
   const results = new RedisResultStore({ client: resultsClient, openSubscriber, prefix: resultPrefix });
   const openBlocking = (): Redis => open('broker', 'wake');
   const logicalClock = new LogicalClock();
-  const about = { db: connection.broker.db, prefix, told, queues, podUid, results: placeOf(config, results) };
+  const about = { db: connection.broker.db, prefix, told, queues, podUid, results: resultsLocationOf(config, results) };
   const readAgain = amqpAgain(config.connectionFolder, amqp);
   const onError = (error: string): void => log.warn({ error }, 'RabbitMQ is not reachable');
   const courier = { amqp, ca, name: `arpeggio-worker:${podName}`, resultPrefix, readAgain, onError };
@@ -117,7 +117,7 @@ function openSide({ connection, connectionFolder, podName }: Config, log: Worker
  * Where results are stored. If broker and results share one server and one account, a single Redis script can store a
  * result and acknowledge its message. Otherwise results go through `store`.
  */
-function placeOf({ connection }: Config, store: RedisResultStore): ResultsPlace {
+function resultsLocationOf({ connection }: Config, store: RedisResultStore): ResultsLocation {
   const { broker, results, resultKeyPrefix: prefix } = connection;
   const isSameAccount = broker.username === results.username && broker.password === results.password;
   if (!isSameServer(broker, results) || !isSameAccount) return { store };

@@ -44,8 +44,8 @@ export function checkSchedule(
 function checkSteps(manifest: Manifest, { cron = [] }: CronWorkflowSpec): readonly Finding[] {
   return cron.flatMap((line, at) => {
     const texts = line.trim().split(/\s+/);
-    return Object.values(cronFields).flatMap(({ name, least, most }, place) => {
-      const step = Number(/\/(\d+)/.exec(texts[place] ?? '')?.[1] ?? 1);
+    return Object.values(cronFields).flatMap(({ name, least, most }, position) => {
+      const step = Number(/\/(\d+)/.exec(texts[position] ?? '')?.[1] ?? 1);
       if (step <= most - least + 1) return [];
       const message = `the step ${step} is longer than the range of the ${name}, so only the first value counts; write an interval in every`;
       return [findingOf(manifest, `spec.cron[${at}]`, { severity: 'warning', message })];

@@ -30,13 +30,13 @@ export function checkSchema(manifest: Manifest, kind: keyof typeof schemas): rea
   const unknown = schema.safeParse(spec).error?.issues.filter(({ code }) => code === 'unrecognized_keys') ?? [];
   const issues = [...(parsed.error?.issues ?? []), ...unknown];
   const found = issues.flatMap((issue) =>
-    placesOf(issue, schema).map(({ path, message }) => ({ path, message: message ?? issue.message })),
+    errorsOfIssue(issue, schema).map(({ path, message }) => ({ path, message: message ?? issue.message })),
   );
   const broken = parsed.success && issues.length === 0 ? brokenRules(schema, parsed.data, 'spec') : found;
   return broken.map(({ path, message }) => findingOf(manifest, path, { severity: 'error', message }));
 }
 
-function placesOf(
+function errorsOfIssue(
   issue: z.core.$ZodIssue,
   schema: z.ZodType,
 ): readonly { readonly path: string; readonly message?: string }[] {

@@ -7,7 +7,7 @@ import { resources } from '#io/kube/resource.ts';
 import { readClusterObject } from '#io/kube/verbs.ts';
 import { textOption, type Call } from './call.ts';
 
-export interface InstalledPlace {
+export interface InstallNamespace {
   readonly namespace: string;
   /** Neither the flag nor the APIService named a namespace, so this is only the default. */
   readonly isAssumed: boolean;
@@ -23,7 +23,7 @@ export const elsewhereHint = 'if Arpeggio is installed elsewhere, say where with
  * Does not search by labels, because any tenant can put them on an object of their own. An APIService is
  * cluster-scoped, so tenants cannot write it.
  */
-export async function installedPlace(call: Call): Promise<InstalledPlace> {
+export async function findInstallNamespace(call: Call): Promise<InstallNamespace> {
   const given = textOption(call, 'arpeggioNamespace') ?? '';
   const namespace = given === '' ? await registeredNamespace(call) : given;
   return { namespace: namespace ?? 'arpeggio-system', isAssumed: namespace === undefined };

@@ -19,13 +19,13 @@ export function localFailures(view: RunView): readonly FailureRow[] {
   forEachSlot(plan, state.maps, (step, member, at) => {
     const [stands, own] = [evaluation.states[at], slotStateAt(state.slots, at)];
     if ((stands !== 'Failed' && stands !== 'Continued') || !hasEnded(own)) return;
-    const place = { step: step.index, member };
-    const { type: errorType, message: errorMessage } = readFailure(failureAt(view, place));
+    const position = { step: step.index, member };
+    const { type: errorType, message: errorMessage } = readFailure(failureAt(view, position));
     rows.push(
       failureRows({
         ...{ path: step.path, state: shownState(stands, own), errorType, errorMessage },
         ...(step.kind === 'Task' ? { task: step.task } : {}),
-        ...(step.map === -1 ? {} : { failedItems: itemsOf(view, { step, member }), ...itemPathOf(view, place) }),
+        ...(step.map === -1 ? {} : { failedItems: itemsOf(view, { step, member }), ...itemPathOf(view, position) }),
       }),
     );
   });

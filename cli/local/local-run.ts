@@ -118,7 +118,7 @@ export class LocalRun {
   /**
    * Returns the spec path of the element that has this task id, and the task's index in the innermost enclosing map.
    */
-  placeOf(taskId: string): { readonly path: string; readonly item: number | undefined } {
+  locateTask(taskId: string): { readonly path: string; readonly item: number | undefined } {
     const { plan, state } = this.#driver.run.view;
     const { step: index = -1, member = 0 } = decodeTaskId(taskId) ?? {};
     const { path = '', map = -1 } = plan.steps[index] ?? {};

@@ -12,7 +12,7 @@ import { Unusable } from '../exit-code.ts';
 import type { LocalCache } from './local-cache.ts';
 import { openLocalEngine, type LocalEngine } from './local-engine.ts';
 import { openLocalWorker } from './local-worker.ts';
-import { placeKey, type OpenedRun } from './pulled-run.ts';
+import { stepMemberKey, type OpenedRun } from './pulled-run.ts';
 import type { PythonChoice } from './python/python-choice.ts';
 import { PythonTasks, type PythonTasksOptions } from './python/python-tasks.ts';
 import { ReplayRunner } from './replay-runner.ts';
@@ -46,8 +46,8 @@ export class LocalWorkers {
     this.#options = options;
     this.local = local;
     const replayed = (id: string): string | undefined => {
-      const place = decodeTaskId(id);
-      return place?.kind === 'Message' ? results.get(placeKey(place)) : undefined;
+      const decodedId = decodeTaskId(id);
+      return decodedId?.kind === 'Message' ? results.get(stepMemberKey(decodedId)) : undefined;
     };
     this.python = choice && new PythonTasks({ ...options, choice, local, replayed });
     this.#typeScript =

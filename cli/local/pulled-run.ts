@@ -42,7 +42,7 @@ export function openPulled({ name, text }: SourceFile): OpenedRun {
     throw new Unusable(`${name} is no pulled run: kubectl arpeggio pull NAME writes one, and --from takes it`);
   const kept = (results as readonly PulledResult[])
     .filter(({ path }) => !isOfEachRound(path))
-    .map(({ step, member, result }) => [placeKey({ step, member }), stringifyJson(result)] as const);
+    .map(({ step, member, result }) => [stepMemberKey({ step, member }), stringifyJson(result)] as const);
   const { spec, ...others } = workflow as { readonly spec?: unknown };
   const source = { name, text: stringifyJson({ ...others, spec: withoutTimers(spec) }) };
   return { source, results: new Map(kept) };
@@ -56,7 +56,7 @@ function isOfEachRound(path: string): boolean {
   return /\.(?:linkError|finally)\b/.test(path);
 }
 
-export function placeKey({ step, member }: Pick<PulledResult, 'step' | 'member'>): string {
+export function stepMemberKey({ step, member }: Pick<PulledResult, 'step' | 'member'>): string {
   return `${step}/${member}`;
 }
 

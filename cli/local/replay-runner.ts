@@ -3,7 +3,7 @@ import { decodeTaskId } from '#core/base/task-id.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { CallRunner, CallSupport } from '#worker/runtime/call-runner.ts';
 import type { TaskCall } from '#worker/tasks/call.ts';
-import { placeKey } from './pulled-run.ts';
+import { stepMemberKey } from './pulled-run.ts';
 
 /**
  * A task runner for `arpeggio run --from`. For a task that already succeeded on a cluster, it returns the pulled result
@@ -19,8 +19,8 @@ export class ReplayRunner implements CallRunner {
   }
 
   run(call: TaskCall, support: CallSupport): Promise<Outcome> {
-    const place = decodeTaskId(call.request.id);
-    const resultText = place === undefined ? undefined : this.#results.get(placeKey(place));
+    const decodedId = decodeTaskId(call.request.id);
+    const resultText = decodedId === undefined ? undefined : this.#results.get(stepMemberKey(decodedId));
     if (resultText === undefined) return this.#runner.run(call, support);
     support.begin();
     return Promise.resolve({ kind: 'Succeeded', resultText });

@@ -84,7 +84,7 @@ async function runWith(cache: LocalCache, command: RunCommand, terminal: Termina
   const stage: Stage = { display: displayOfImport(command, terminal) };
   const log = taskLog(
     (entry) => stage.display.log(entry),
-    (taskId) => stage.run?.placeOf(taskId).path,
+    (taskId) => stage.run?.locateTask(taskId).path,
   );
   claimUncaught();
   const [cost, clock] = [new LocalCost(), new RunClock(() => stage.run?.width ?? 0)];
@@ -149,7 +149,7 @@ async function yieldTerminal(
   const display = stage.display instanceof YieldingDisplay ? stage.display : undefined;
   await display?.yield();
   if (task !== undefined) {
-    const path = stage.run?.placeOf(task.stepId ?? task.id).path ?? '';
+    const path = stage.run?.locateTask(task.stepId ?? task.id).path ?? '';
     const message = 'has stopped in the debugger; c goes on';
     terminal.err(`${logLine({ level: 'warn', message, task: task.task, path, fields: {} }, terminal)}\n`);
   }

@@ -60,9 +60,9 @@ export function hasErrors(findings: readonly Finding[]): boolean {
  * explains the error about an unknown field.
  */
 export function errorsExplained(findings: readonly Finding[]): readonly Finding[] {
-  const place = ({ file, line, column }: Finding): string => `${file}:${line}:${column}`;
-  const wrong = new Set(findings.filter(({ severity }) => severity === 'error').map(place));
-  return findings.filter((finding) => wrong.has(place(finding)));
+  const positionKey = ({ file, line, column }: Finding): string => `${file}:${line}:${column}`;
+  const wrong = new Set(findings.filter(({ severity }) => severity === 'error').map(positionKey));
+  return findings.filter((finding) => wrong.has(positionKey(finding)));
 }
 
 /** Sorts findings by file, in the order given, and then by position. Removes duplicates. */

@@ -4,25 +4,25 @@
 /** A parsed value. Offsets count from the start of the file. */
 export type YamlNode = ScalarNode | SequenceNode | MappingNode;
 
-interface NodePlace {
+interface YamlNodeBase {
   readonly start: number;
   /** The number of nodes in this subtree, with aliases expanded. It is used to reject unbounded expansion. */
   readonly size: number;
 }
 
-export interface ScalarNode extends NodePlace {
+export interface ScalarNode extends YamlNodeBase {
   readonly kind: 'Scalar';
   /** The source text, without quotes. */
   readonly text: string;
   readonly value: unknown;
 }
 
-export interface SequenceNode extends NodePlace {
+export interface SequenceNode extends YamlNodeBase {
   readonly kind: 'Sequence';
   readonly items: readonly YamlNode[];
 }
 
-export interface MappingNode extends NodePlace {
+export interface MappingNode extends YamlNodeBase {
   readonly kind: 'Mapping';
   readonly entries: ReadonlyMap<string, MappingEntry>;
 }

@@ -64,7 +64,7 @@ export class FixtureRun {
     this.answers = {
       ...storeAnswers({ ...parts, hasOwnTime: () => true }),
       ...worker.answers,
-      place: () => this.#place(),
+      place: () => this.#describeCurrentCall(),
       log: ({ text }: { readonly text: string }) => this.#warnings.push(text),
     };
   }
@@ -112,12 +112,12 @@ export class FixtureRun {
     this.#parts.worker.close();
   }
 
-  #place(): object | undefined {
+  #describeCurrentCall(): object | undefined {
     const { begun } = this.#parts.worker;
     if (begun === undefined) return undefined;
     const id = begun.stepId ?? begun.id;
     const { queue, atMs, isOverdue } = begun;
-    return { ...this.#parts.run.placeOf(id), attempt: decodeTaskId(id)?.attempt ?? 0, queue, atMs, isOverdue };
+    return { ...this.#parts.run.locateTask(id), attempt: decodeTaskId(id)?.attempt ?? 0, queue, atMs, isOverdue };
   }
 }
 

@@ -56,7 +56,7 @@ export class EngineRun implements TestedRun {
   }
 
   get calls(): readonly TestedCall[] {
-    return (this.#runner.calls ?? []).map(({ id, ...call }) => ({ ...call, ...this.#run.placeOf(id) }));
+    return (this.#runner.calls ?? []).map(({ id, ...call }) => ({ ...call, ...this.#run.locateTask(id) }));
   }
 
   get failures(): readonly TestedFailure[] {

@@ -28,9 +28,9 @@ export interface OpenPart {
  * Decodes the hash. Returns undefined if the queue of any part is unknown, because its message cannot be searched for.
  */
 export function decodeOpenParts(fields: ReadonlyMap<string, string>): readonly OpenPart[] | undefined {
-  const parts = [...fields].flatMap(([id, place]) => {
+  const parts = [...fields].flatMap(([id, value]) => {
     if (id.endsWith(partRanSuffix)) return [];
-    return [{ id, queue: place.slice(1), isEndKnown: place.startsWith('1') || fields.has(id + partRanSuffix) }];
+    return [{ id, queue: value.slice(1), isEndKnown: value.startsWith('1') || fields.has(id + partRanSuffix) }];
   });
   return parts.every(({ queue }) => queue !== '') ? parts : undefined;
 }

@@ -2,14 +2,14 @@
 // Used by the controllers' work queue and for requests to the Kubernetes API.
 
 /** Extra permits for namespaces that have nothing running while others hold all regular permits. */
-export const sparePlaces = 8;
+export const sparePermits = 8;
 
 /**
  * Decides which waiting item starts next. Items of one namespace start in order. A namespace with nothing running may
  * use a spare permit, so it never waits for the slow work of another.
  */
 export class NamespaceTurns<T> {
-  readonly #places: number;
+  readonly #permits: number;
   readonly #mostOfOne: number;
   /** Waiting items by namespace, in round-robin order. No set is empty. */
   readonly #waiting = new Map<string, Set<T>>();
@@ -17,8 +17,8 @@ export class NamespaceTurns<T> {
   #allWorking = 0;
 
   /** One namespace holds at most `maxPerNamespace` of the permits. */
-  constructor(places: number, mostOfOne = places) {
-    this.#places = places;
+  constructor(permits: number, mostOfOne = permits) {
+    this.#permits = permits;
     this.#mostOfOne = mostOfOne;
   }
 
@@ -29,10 +29,10 @@ export class NamespaceTurns<T> {
 
   /** Takes the next item that may begin now. Call `end` with its namespace when its work is done. */
   begin(): T | undefined {
-    if (this.#allWorking >= this.#places + sparePlaces) return undefined;
+    if (this.#allWorking >= this.#permits + sparePermits) return undefined;
     for (const [namespace, items] of this.#waiting) {
       const working = this.#working.get(namespace) ?? 0;
-      if (working >= this.#mostOfOne || (working > 0 && this.#allWorking >= this.#places)) continue;
+      if (working >= this.#mostOfOne || (working > 0 && this.#allWorking >= this.#permits)) continue;
       const item = items.values().next().value as T;
       items.delete(item);
       this.#waiting.delete(namespace);

@@ -10,7 +10,7 @@ import { referredNames } from './referred-names.ts';
 import { isOverInput } from './plan.ts';
 import type { Argument, NamedValue, Plan, PlanStep, SideBySide, StepCondition, StepInput, StepRole } from './plan.ts';
 
-interface Place {
+interface StepContext {
   readonly path: string;
   readonly role: StepRole;
   readonly parent: number;
@@ -37,7 +37,7 @@ interface Draft {
  */
 export function planOf(canvas: Canvas): Plan {
   const draft: Draft = { steps: [], names: new Map(), referred: referredNames(canvas) };
-  const root: Place = { path: 'spec', role: 'Member', parent: -1, map: -1, input: nothing, valueWanted: true };
+  const root: StepContext = { path: 'spec', role: 'Member', parent: -1, map: -1, input: nothing, valueWanted: true };
   addElement(draft, canvas.root, root);
   const last = canvas.finally.map((task, ordinal) =>
     addElement(draft, task, { ...root, path: `spec.finally[${ordinal}]`, role: 'Finally', valueWanted: false }),
@@ -46,17 +46,17 @@ export function planOf(canvas: Canvas): Plan {
   return withCountedMembers({ steps, finally: last, names: draft.names, ...defined({ sent: canvas.sent }) });
 }
 
-function addElement(draft: Draft, element: Element, place: Place, dependsOn?: readonly number[]): number {
+function addElement(draft: Draft, element: Element, context: StepContext, dependsOn?: readonly number[]): number {
   const index = draft.steps.length;
   draft.steps.push(undefined);
   if (element.name !== undefined) draft.names.set(element.name, index);
-  const when = element.when === undefined ? undefined : conditionOf(draft, element.when, place.path);
+  const when = element.when === undefined ? undefined : conditionOf(draft, element.when, context.path);
   const isReferred = element.name !== undefined && draft.referred.has(element.name);
-  const wanted = place.valueWanted || isReferred || element.link.some(takesInput);
-  const inner = addMembers(draft, element, { ...place, valueWanted: wanted }, index);
-  const links = addHandlers(draft, element.link, { ...place, role: 'Link' }, index);
-  const linkErrors = addHandlers(draft, element.linkError, { ...place, role: 'LinkError' }, index);
-  const { path, role, parent, map, input } = place;
+  const wanted = context.valueWanted || isReferred || element.link.some(takesInput);
+  const inner = addMembers(draft, element, { ...context, valueWanted: wanted }, index);
+  const links = addHandlers(draft, element.link, { ...context, role: 'Link' }, index);
+  const linkErrors = addHandlers(draft, element.linkError, { ...context, role: 'LinkError' }, index);
+  const { path, role, parent, map, input } = context;
   const own = { index, path, role, parent, map, input, links, linkErrors, valueWanted: wanted };
   draft.steps[index] = {
     ...own,
@@ -87,35 +87,35 @@ type OwnKeys = 'index' | 'path' | 'role' | 'parent' | 'map' | 'input' | 'links' 
 type InnerOf<S> = S extends PlanStep ? Omit<S, OwnKeys | 'onFailure' | 'name' | 'when' | 'dependsOn'> : never;
 type Inner = InnerOf<PlanStep>;
 
-function addMembers(draft: Draft, element: Element, place: Place, index: number): Inner {
+function addMembers(draft: Draft, element: Element, context: StepContext, index: number): Inner {
   switch (element.kind) {
     case 'Task':
-      return taskOf(draft, element, place.path);
+      return taskOf(draft, element, context.path);
     case 'Chain':
-      return { kind: 'Chain', members: addChain(draft, element.members, place, index) };
+      return { kind: 'Chain', members: addChain(draft, element.members, context, index) };
     case 'Group':
       return {
         kind: 'Group',
         ...defined({ maxFailures: element.maxFailures }),
-        ...addSideBySide(draft, element.members, { ...place, parent: index, path: `${place.path}.group` }),
+        ...addSideBySide(draft, element.members, { ...context, parent: index, path: `${context.path}.group` }),
       };
     case 'Chord':
-      return addChord(draft, element, place, index);
+      return addChord(draft, element, context, index);
     case 'Map':
-      return addMap(draft, element, place, index);
+      return addMap(draft, element, context, index);
   }
 }
 
 /** Adds the members of a group or chord header. `context.path` is the path of their list. */
-function addSideBySide(draft: Draft, all: readonly Element[], place: Place): SideBySide & { members: number[] } {
-  const pathOf = (i: number): string => `${place.path}[${i}]`;
+function addSideBySide(draft: Draft, all: readonly Element[], context: StepContext): SideBySide & { members: number[] } {
+  const pathOf = (i: number): string => `${context.path}[${i}]`;
   const graph = memberGraphOf(all, draft.steps.length);
   if (graph === undefined)
-    return { members: all.map((each, i) => addElement(draft, each, { ...place, path: pathOf(i) })) };
+    return { members: all.map((each, i) => addElement(draft, each, { ...context, path: pathOf(i) })) };
   for (const [name, index] of graph.names) draft.names.set(name, index);
   const taken = new Set(all.flatMap((each, i) => (takesInput(each) ? (graph.parents[i] ?? []) : [])));
   const members = all.map((each, i) => {
-    const own = { ...place, path: pathOf(i), valueWanted: place.valueWanted || taken.has(draft.steps.length) };
+    const own = { ...context, path: pathOf(i), valueWanted: context.valueWanted || taken.has(draft.steps.length) };
     const parents = graph.parents[i] ?? [];
     return parents.length === 0
       ? addElement(draft, each, own)
@@ -155,50 +155,50 @@ function sourceOf(draft: Draft, over: MapSource, path: string): MapSource<NamedV
   return { from: 'Input', ...defined({ named: over.named && namedValueOf(draft, over.named, path) }) };
 }
 
-function addChord(draft: Draft, element: Extract<Element, { kind: 'Chord' }>, place: Place, index: number): Inner {
-  const within = { ...place, parent: index };
+function addChord(draft: Draft, element: Extract<Element, { kind: 'Chord' }>, context: StepContext, index: number): Inner {
+  const within = { ...context, parent: index };
   const { members: header, ...graph } = addSideBySide(draft, element.header, {
     ...within,
-    path: `${place.path}.chord.header`,
+    path: `${context.path}.chord.header`,
     valueWanted: takesInput(element.body),
   });
   const body = addElement(draft, element.body, {
     ...within,
-    path: `${place.path}.chord.body`,
+    path: `${context.path}.chord.body`,
     input: { from: 'Header', chord: index },
   });
   return { kind: 'Chord', header, body, ...graph, ...defined({ maxFailures: element.maxFailures }) };
 }
 
-function addMap(draft: Draft, element: Extract<Element, { kind: 'Map' }>, place: Place, index: number): Inner {
+function addMap(draft: Draft, element: Extract<Element, { kind: 'Map' }>, context: StepContext, index: number): Inner {
   const isBare = element.each.kind === 'Task' && element.each.name === undefined;
   const each = addElement(draft, element.each, {
-    ...place,
+    ...context,
     parent: index,
     map: index,
-    path: isBare ? `${place.path}.map` : `${place.path}.map.each`,
-    input: element.isFolded === true ? place.input : { from: 'Item', map: index },
+    path: isBare ? `${context.path}.map` : `${context.path}.map.each`,
+    input: element.isFolded === true ? context.input : { from: 'Item', map: index },
   });
   const { unpack, batch, chunk = batch, maxParallel, maxFailures } = element;
-  const over = sourceOf(draft, element.over, place.path);
+  const over = sourceOf(draft, element.over, context.path);
   const task = draft.steps[each];
   if (batch !== undefined && task?.kind === 'Task') draft.steps[each] = { ...task, batch };
   const width = draft.steps.length - each;
   return { kind: 'Map', each, width, over, unpack, ...defined({ chunk, maxParallel, maxFailures }) };
 }
 
-function addChain(draft: Draft, members: readonly Element[], place: Place, index: number): number[] {
+function addChain(draft: Draft, members: readonly Element[], context: StepContext, index: number): number[] {
   const added: number[] = [];
   members.forEach((member, i) => {
     const previous = added.at(-1);
     const next = members[i + 1];
     added.push(
       addElement(draft, member, {
-        ...place,
+        ...context,
         parent: index,
-        path: `${place.path}.chain[${i}]`,
-        input: previous === undefined ? place.input : { from: 'Step', step: previous },
-        valueWanted: next === undefined ? place.valueWanted : takesInput(next),
+        path: `${context.path}.chain[${i}]`,
+        input: previous === undefined ? context.input : { from: 'Step', step: previous },
+        valueWanted: next === undefined ? context.valueWanted : takesInput(next),
       }),
     );
   });
@@ -229,15 +229,15 @@ function takesSharedInput(member: Element): boolean {
   return member.dependsOn === undefined && takesInput(member);
 }
 
-function addHandlers(draft: Draft, handlers: readonly Element[], place: Place, of: number): number[] {
-  const field = place.role === 'Link' ? 'link' : 'linkError';
+function addHandlers(draft: Draft, handlers: readonly Element[], context: StepContext, of: number): number[] {
+  const field = context.role === 'Link' ? 'link' : 'linkError';
   return handlers.map((handler, i) =>
     addElement(draft, handler, {
-      role: place.role,
+      role: context.role,
       parent: of,
-      map: place.map,
-      path: `${place.path}.${field}[${i}]`,
-      input: { from: place.role === 'Link' ? 'Step' : 'Failure', step: of },
+      map: context.map,
+      path: `${context.path}.${field}[${i}]`,
+      input: { from: context.role === 'Link' ? 'Step' : 'Failure', step: of },
       valueWanted: false,
     }),
   );

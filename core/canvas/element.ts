@@ -69,7 +69,7 @@ export interface TaskOptions {
 }
 
 /** Fields that any element may have. */
-interface ElementPlace {
+interface ElementBase {
   readonly name?: string;
   /** CEL over earlier results. */
   readonly when?: string;
@@ -81,7 +81,7 @@ interface ElementPlace {
 }
 
 /** A signature: a call described but not made. Arguments are JSON text, each as its author wrote it. */
-export interface TaskElement extends ElementPlace, TaskOptions {
+export interface TaskElement extends ElementBase, TaskOptions {
   readonly kind: 'Task';
   readonly task: string;
   readonly args: readonly ArgumentText[];
@@ -91,7 +91,7 @@ export interface TaskElement extends ElementPlace, TaskOptions {
   readonly immutable: boolean;
 }
 
-export interface ChainElement extends ElementPlace {
+export interface ChainElement extends ElementBase {
   readonly kind: 'Chain';
   readonly members: readonly Element[];
 }
@@ -102,12 +102,12 @@ export interface FailureBound {
   readonly maxFailures?: MaxFailures;
 }
 
-export interface GroupElement extends ElementPlace, FailureBound {
+export interface GroupElement extends ElementBase, FailureBound {
   readonly kind: 'Group';
   readonly members: readonly Element[];
 }
 
-export interface ChordElement extends ElementPlace, FailureBound {
+export interface ChordElement extends ElementBase, FailureBound {
   readonly kind: 'Chord';
   readonly header: readonly Element[];
   readonly body: Element;
@@ -122,7 +122,7 @@ export type MapSource<Named = ResultReference> =
   | { readonly from: 'Range'; readonly start: number; readonly stop: number; readonly step: number }
   | { readonly from: 'Input'; readonly named?: Named };
 
-export interface MapElement extends ElementPlace, FailureBound {
+export interface MapElement extends ElementBase, FailureBound {
   readonly kind: 'Map';
   readonly each: Element;
   readonly over: MapSource;

@@ -35,7 +35,7 @@ export interface GraphElement {
   readonly children: readonly GraphElement[];
 }
 
-interface Place {
+interface TreePosition {
   readonly path: string;
   readonly role: GraphRole;
 }
@@ -55,10 +55,10 @@ export function numberedElements(element: GraphElement): readonly GraphElement[]
   return [element, ...(hasOwnTask ? [element] : []), ...element.children.flatMap(numberedElements)];
 }
 
-function shownElement(element: Element, place: Place): GraphElement {
-  const { path } = place;
+function shownElement(element: Element, position: TreePosition): GraphElement {
+  const { path } = position;
   const { dependsOn = [] } = element;
-  const body = { ...bodyOf(element, place), ...(element.name === undefined ? {} : { name: element.name }) };
+  const body = { ...bodyOf(element, position), ...(element.name === undefined ? {} : { name: element.name }) };
   const bounds = boundsOf(element);
   const details = [
     ...body.details,
@@ -94,9 +94,9 @@ function boundDetails({ bounds = {} }: Pick<GraphElement, 'bounds'>): readonly s
   return Object.entries(bounds).flatMap(([key, value]) => (key === 'chunk' ? [] : [`${key}=${value}`]));
 }
 
-function bodyOf(element: Element, place: Place): GraphElement {
-  const { path } = place;
-  const bare = { ...place, details: [] };
+function bodyOf(element: Element, position: TreePosition): GraphElement {
+  const { path } = position;
+  const bare = { ...position, details: [] };
   if (element.chain !== undefined)
     return { ...bare, kind: 'chain', label: 'chain', children: members(element.chain, `${path}.chain`, 'member') };
   if (element.group !== undefined)
@@ -109,17 +109,17 @@ function bodyOf(element: Element, place: Place): GraphElement {
     ];
     return { ...bare, kind: 'chord', label: 'chord', children };
   }
-  if (element.map !== undefined) return shownMap(element.map, place);
-  return shownTask(element as Signature, place);
+  if (element.map !== undefined) return shownMap(element.map, position);
+  return shownTask(element as Signature, position);
 }
 
-function shownMap(map: MapSpec, place: Place): GraphElement {
-  const base = { ...place, kind: 'map' as const, details: [itemsText(map), ...taskDetails(map)] };
+function shownMap(map: MapSpec, position: TreePosition): GraphElement {
+  const base = { ...position, kind: 'map' as const, details: [itemsText(map), ...taskDetails(map)] };
   if (map.each === undefined) return { ...base, label: `map ${map.task ?? ''}`, children: [] };
   return {
     ...base,
     label: 'map',
-    children: [shownElement(map.each, { path: `${place.path}.map.each`, role: 'each' })],
+    children: [shownElement(map.each, { path: `${position.path}.map.each`, role: 'each' })],
   };
 }
 
@@ -133,8 +133,8 @@ function itemsText({ over, range, unpack, chunk }: MapSpec): string {
   return [items, ...(unpack === true ? ['unpack'] : []), ...(chunk === undefined ? [] : [`chunk=${chunk}`])].join(' ');
 }
 
-function shownTask(task: Signature, place: Place): GraphElement {
-  return { ...place, kind: 'task', label: task.task, details: taskDetails(task), children: [] };
+function shownTask(task: Signature, position: TreePosition): GraphElement {
+  return { ...position, kind: 'task', label: task.task, details: taskDetails(task), children: [] };
 }
 
 const shown = ['queue', 'priority', 'countdown', 'eta', 'expires', 'timeLimit', 'softTimeLimit', 'waitLimit'] as const;

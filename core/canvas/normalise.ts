@@ -30,21 +30,21 @@ export function normalise(spec: WorkflowSpec): Canvas {
 }
 
 function elementOf(spec: SpecElement): Element {
-  const place = {
+  const common = {
     ...stepOf(spec),
     onFailure: spec.onFailure ?? ('Fail' as const),
     link: (spec.link ?? []).map(elementOf),
     linkError: (spec.linkError ?? []).map(elementOf),
   };
-  if (spec.chain !== undefined) return { kind: 'Chain', members: spec.chain.map(elementOf), ...place };
+  if (spec.chain !== undefined) return { kind: 'Chain', members: spec.chain.map(elementOf), ...common };
   if (spec.group !== undefined)
-    return { kind: 'Group', members: spec.group.map(elementOf), ...boundOf(spec), ...place };
+    return { kind: 'Group', members: spec.group.map(elementOf), ...boundOf(spec), ...common };
   if (spec.chord !== undefined) {
     const { header, body } = spec.chord;
-    return { kind: 'Chord', header: header.map(elementOf), body: elementOf(body), ...boundOf(spec.chord), ...place };
+    return { kind: 'Chord', header: header.map(elementOf), body: elementOf(body), ...boundOf(spec.chord), ...common };
   }
-  if (spec.map !== undefined) return { ...mapOf(spec.map), ...place };
-  return { ...taskOf(spec), ...place };
+  if (spec.map !== undefined) return { ...mapOf(spec.map), ...common };
+  return { ...taskOf(spec), ...common };
 }
 
 function stepOf({ name, when, dependsOn }: SpecElement): Pick<Element, 'name' | 'when' | 'dependsOn'> {

@@ -48,7 +48,7 @@ export interface StepCondition {
   readonly steps: ReadonlyMap<string, number>;
 }
 
-interface StepPlace {
+interface StepBase {
   /** Pre-order index in the canvas as its author wrote it: element, children, link, linkError; `finally` last. */
   readonly index: number;
   /** The path in the spec, such as `spec.chain[1].group[0]`. */
@@ -75,7 +75,7 @@ interface StepPlace {
   readonly isCounted?: true;
 }
 
-export interface TaskStep extends StepPlace, TaskOptions {
+export interface TaskStep extends StepBase, TaskOptions {
   readonly kind: 'Task';
   readonly task: string;
   readonly args: readonly Argument[];
@@ -85,7 +85,7 @@ export interface TaskStep extends StepPlace, TaskOptions {
   readonly batch?: number;
 }
 
-export interface ChainStep extends StepPlace {
+export interface ChainStep extends StepBase {
   readonly kind: 'Chain';
   readonly members: readonly number[];
 }
@@ -96,19 +96,19 @@ export interface SideBySide extends FailureBound {
   readonly order?: readonly number[];
 }
 
-export interface GroupStep extends StepPlace, SideBySide {
+export interface GroupStep extends StepBase, SideBySide {
   readonly kind: 'Group';
   readonly members: readonly number[];
 }
 
-export interface ChordStep extends StepPlace, SideBySide {
+export interface ChordStep extends StepBase, SideBySide {
   readonly kind: 'Chord';
   readonly header: readonly number[];
   readonly body: number;
 }
 
 /** A map has the same steps for every item: `each` to `each + width - 1`. */
-export interface MapStep extends StepPlace, FailureBound {
+export interface MapStep extends StepBase, FailureBound {
   readonly kind: 'Map';
   readonly each: number;
   /** The number of steps that run for each item, with handlers and with the steps of inner maps. */

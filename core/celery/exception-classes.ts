@@ -75,8 +75,8 @@ const aliases = new Map([
 export function isKnownClass(name: string): boolean {
   const [module, type] = [name.slice(0, Math.max(0, name.lastIndexOf('.'))), name.slice(name.lastIndexOf('.') + 1)];
   if (aliases.has(type)) return true;
-  const places = module === '' ? [...families.values()] : [families.get(module) ?? {}];
-  return places.some((family) => Object.hasOwn(family, type) || hasClass(family, type));
+  const candidates = module === '' ? [...families.values()] : [families.get(module) ?? {}];
+  return candidates.some((family) => Object.hasOwn(family, type) || hasClass(family, type));
 }
 
 /**

@@ -147,14 +147,14 @@ function fieldOf(text: string, keys: readonly string[]): string {
 
 async function replaced<Found extends { readonly start: number; readonly end: number }>(
   text: JsonText,
-  places: readonly Found[],
-  valueOf: (place: Found) => Promise<string>,
+  spans: readonly Found[],
+  valueOf: (span: Found) => Promise<string>,
 ): Promise<JsonText> {
   const parts: string[] = [];
   let at = 0;
-  for (const place of places) {
-    parts.push(text.slice(at, place.start), await valueOf(place));
-    at = place.end;
+  for (const span of spans) {
+    parts.push(text.slice(at, span.start), await valueOf(span));
+    at = span.end;
   }
   return [...parts, text.slice(at)].join('') as JsonText;
 }

@@ -4,7 +4,7 @@
  * prefix ends in one of `: _ - .`. 5.3 and 5.4 always add `_`, and 5.2 ignores the prefix (celery/backends/base.py of
  * each).
  */
-export function resultPlaces(globalPrefix: string): readonly [own: string, ...older: string[]] {
+export function resultKeyPrefixesOf(globalPrefix: string): readonly [own: string, ...older: string[]] {
   if (globalPrefix === '') return [''];
   const joined = `${globalPrefix}_`;
   return /[:_.-]$/.test(globalPrefix) ? [globalPrefix, joined, ''] : [joined, ''];

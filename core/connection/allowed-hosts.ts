@@ -26,10 +26,10 @@ function matches(pattern: string, { host, port }: Pick<RedisAddress, 'host' | 'p
  */
 export function allowAddress(address: RedisAddress, allowedHosts: readonly string[]): Result<RedisAddress, string> {
   const { sentinels } = address;
-  if (sentinels === undefined) return allowPlace(address, allowedHosts);
+  if (sentinels === undefined) return checkHostAllowed(address, allowedHosts);
   const hosts = [];
   for (const each of sentinels.hosts) {
-    const allowed = allowPlace(each, allowedHosts);
+    const allowed = checkHostAllowed(each, allowedHosts);
     if (!allowed.ok) return allowed;
     hosts.push(allowed.value);
   }
@@ -37,15 +37,15 @@ export function allowAddress(address: RedisAddress, allowedHosts: readonly strin
 }
 
 /** The same for the address of one server, whatever its kind. */
-export function allowPlace<T extends Pick<RedisAddress, 'host' | 'port'>>(
-  place: T,
+export function checkHostAllowed<T extends Pick<RedisAddress, 'host' | 'port'>>(
+  address: T,
   allowedHosts: readonly string[],
 ): Result<T & { readonly isGuarded?: true }, string> {
-  if (isAllowedHost(place, allowedHosts)) {
-    return ok(isNamedHost(place, allowedHosts) ? place : { ...place, isGuarded: true });
+  if (isAllowedHost(address, allowedHosts)) {
+    return ok(isNamedHost(address, allowedHosts) ? address : { ...address, isGuarded: true });
   }
   return fail(
-    `names the host ${place.host}, which this operator may not reach; an administrator may add it to connections.allowedHosts of the Helm chart`,
+    `names the host ${address.host}, which this operator may not reach; an administrator may add it to connections.allowedHosts of the Helm chart`,
   );
 }
 

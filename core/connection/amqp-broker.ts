@@ -1,7 +1,7 @@
 // Parses the keys of a connection Secret that describe a RabbitMQ broker, and rejects the keys that apply only to the
 // other kind of broker.
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { allowPlace } from './allowed-hosts.ts';
+import { checkHostAllowed } from './allowed-hosts.ts';
 import { isAmqpUrl, parseAmqpAddress, type AmqpAddress } from './amqp-address.ts';
 import { parseManagementAddress, type ManagementAddress } from './management-address.ts';
 
@@ -68,7 +68,7 @@ function parseAllowed<T extends { readonly host: string; readonly port: number }
 ): Result<T, Refusal> {
   if (!address.ok) return fail([key, address.error]);
   if (allowedHosts === undefined) return address;
-  const allowed = allowPlace(address.value, allowedHosts);
+  const allowed = checkHostAllowed(address.value, allowedHosts);
   return allowed.ok ? allowed : fail([key, allowed.error]);
 }
 

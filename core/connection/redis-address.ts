@@ -1,13 +1,13 @@
 // Parses the Redis URLs of a connection Secret into addresses, including TLS and Sentinel forms.
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { readRedisUrl, type RedisPlace } from './redis-url.ts';
+import { readRedisUrl, type RedisEndpoint } from './redis-url.ts';
 import { readSentinelUrls, type SentinelSettings, type Sentinels } from './sentinels.ts';
 
 /**
  * The address of one Redis, and the account to use there. Contains a password: never log it, never put it into a
  * message.
  */
-export interface RedisAddress extends RedisPlace {
+export interface RedisAddress extends RedisEndpoint {
   readonly tls: boolean;
   /**
    * When true, the connection is refused if the name resolves to a special address, such as the client's own machine
@@ -48,8 +48,8 @@ export function parseRedisAddress(text: string, sentinels: SentinelSettings = {}
   if (scheme !== 'redis' && scheme !== 'rediss') {
     return fail(refusedSchemes[scheme] ?? `has the scheme ${scheme}; write redis://, or rediss:// for TLS`);
   }
-  const place = readRedisUrl(trimmed, { example, defaultPort: 6379 });
-  return place.ok ? ok({ tls: scheme === 'rediss', ...place.value }) : place;
+  const endpoint = readRedisUrl(trimmed, { example, defaultPort: 6379 });
+  return endpoint.ok ? ok({ tls: scheme === 'rediss', ...endpoint.value }) : endpoint;
 }
 
 /** The server of an address, for messages and logs. */

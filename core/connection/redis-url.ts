@@ -3,7 +3,7 @@ import { fail, ok, type Result } from '#core/base/result.ts';
 import { isTlsOption, refusalOfTlsOptions } from './tls-options.ts';
 
 /** The host, port, database and account in a URL. */
-export interface RedisPlace {
+export interface RedisEndpoint {
   readonly host: string;
   readonly port: number;
   readonly db: number;
@@ -23,7 +23,7 @@ const maxDb = 1023;
  * Parses `scheme://[user[:password]@]host[:port][/db]`. The error is a clause, without a subject, that says what is
  * wrong and how to fix it. It never repeats any part of the URL except the name of a known option.
  */
-export function readRedisUrl(text: string, { example, defaultPort }: UrlForm): Result<RedisPlace, string> {
+export function readRedisUrl(text: string, { example, defaultPort }: UrlForm): Result<RedisEndpoint, string> {
   if (!URL.canParse(text)) {
     return fail(`is not a URL; write ${example}, and special characters of a password as %xx`);
   }
@@ -51,7 +51,7 @@ function refusalOfOptions(url: URL): string | undefined {
 }
 
 /** The username and password of a URL. Undefined if their percent-encoding is invalid. */
-export function readAccount(url: URL): Pick<RedisPlace, 'username' | 'password'> | undefined {
+export function readAccount(url: URL): Pick<RedisEndpoint, 'username' | 'password'> | undefined {
   const username = decodePart(url.username);
   const password = decodePart(url.password);
   if (username === undefined || password === undefined) return undefined;

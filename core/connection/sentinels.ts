@@ -1,6 +1,6 @@
 // Parses Celery's `sentinel://` URLs into the address of a Redis whose master is discovered through Redis Sentinel.
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { readRedisUrl, type RedisPlace } from './redis-url.ts';
+import { readRedisUrl, type RedisEndpoint } from './redis-url.ts';
 
 /** The Sentinel settings from the keys of a Secret, in addition to the URLs. */
 export interface SentinelSettings {
@@ -12,19 +12,19 @@ export interface SentinelSettings {
   readonly tls?: 'all' | 'servers';
 }
 
-export interface SentinelHost extends Pick<RedisPlace, 'host' | 'port'> {
+export interface SentinelHost extends Pick<RedisEndpoint, 'host' | 'port'> {
   /** As in `RedisAddress`. */
   readonly isGuarded?: true;
 }
 
 /** A Redis that is found through its Sentinels. `host` and `port` are those of the first Sentinel. */
-export interface WatchedRedis extends RedisPlace {
+export interface WatchedRedis extends RedisEndpoint {
   readonly tls: boolean;
   readonly sentinels: Sentinels;
 }
 
 /** The Sentinels that know which server is the master, and the account to use with them. */
-export interface Sentinels extends Pick<RedisPlace, 'username' | 'password'> {
+export interface Sentinels extends Pick<RedisEndpoint, 'username' | 'password'> {
   readonly master: string;
   readonly hosts: readonly SentinelHost[];
   readonly tls: boolean;
@@ -40,38 +40,38 @@ const several = 'sentinel://a:26379/0;sentinel://b:26379/0';
  * of the master. A URL that leaves them out has those of the first.
  */
 export function readSentinelUrls(text: string, settings: SentinelSettings): Result<WatchedRedis, string> {
-  const places: RedisPlace[] = [];
+  const endpoints: RedisEndpoint[] = [];
   for (const part of text.split(';').map((each) => each.trim())) {
     if (part === '') continue;
-    const place = readSentinelUrl(part);
-    if (!place.ok) return place;
-    const [first] = places;
-    if (first !== undefined && !fitsFirst(part, place.value, first)) {
+    const endpoint = readSentinelUrl(part);
+    if (!endpoint.ok) return endpoint;
+    const [first] = endpoints;
+    if (first !== undefined && !fitsFirst(part, endpoint.value, first)) {
       return fail(`has URLs with different accounts or databases; they are those of the master, so repeat the first`);
     }
-    places.push(place.value);
+    endpoints.push(endpoint.value);
   }
-  const [first] = places;
+  const [first] = endpoints;
   if (first === undefined) return fail(`names no host; write ${example}`);
   const { master, tls, username, password } = settings;
   if (master === undefined) {
     return fail('names Sentinels, and they watch servers by name; add the key masterName, such as mymaster');
   }
   const account = { ...(username === undefined ? {} : { username }), ...(password === undefined ? {} : { password }) };
-  const hosts = places.map(({ host, port }) => ({ host, port }));
+  const hosts = endpoints.map(({ host, port }) => ({ host, port }));
   return ok({ tls: tls !== undefined, ...first, sentinels: { master, hosts, tls: tls === 'all', ...account } });
 }
 
-function readSentinelUrl(part: string): Result<RedisPlace, string> {
+function readSentinelUrl(part: string): Result<RedisEndpoint, string> {
   if (!/^sentinel:\/\//i.test(part)) return fail(`has a part that does not begin with sentinel://; write ${several}`);
   if (/,/.test(part.replace(/^.*@/, ''))) return fail(`has a comma between its hosts; write ${several}`);
   return readRedisUrl(part, { example, defaultPort: 26_379 });
 }
 
-function fitsFirst(part: string, place: RedisPlace, first: RedisPlace): boolean {
+function fitsFirst(part: string, endpoint: RedisEndpoint, first: RedisEndpoint): boolean {
   const url = new URL(part);
   const hasDb = /\d/.test(url.pathname);
   const hasAccount = url.username !== '' || url.password !== '';
-  const isSameAccount = place.username === first.username && place.password === first.password;
-  return (!hasDb || place.db === first.db) && (!hasAccount || isSameAccount);
+  const isSameAccount = endpoint.username === first.username && endpoint.password === first.password;
+  return (!hasDb || endpoint.db === first.db) && (!hasAccount || isSameAccount);
 }

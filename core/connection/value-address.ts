@@ -1,7 +1,7 @@
 // Parses the keys of a connection Secret that name the value store: the S3 bucket or the volume in which large
 // arguments and results are stored.
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { allowPlace } from './allowed-hosts.ts';
+import { checkHostAllowed } from './allowed-hosts.ts';
 import { awsUrlOf } from './aws-hosts.ts';
 import { parseValueVolume, type ValueVolume } from './value-volume.ts';
 
@@ -64,17 +64,17 @@ function parseObjectStore(
   { valuesAccessKey = '', valuesSecretKey = '' }: Data,
   allowedHosts: readonly string[] | undefined,
 ): Result<ObjectStoreAddress, Refusal> {
-  const place = parseObjectPlace(values);
-  if (!place.ok) return fail(['values', place.error]);
+  const location = parseObjectStoreLocation(values);
+  if (!location.ok) return fail(['values', location.error]);
   const [accessKey, secretKey] = [valuesAccessKey.trim(), valuesSecretKey.trim()];
-  const refusal = refusalOfAccount(place.value, { accessKey, secretKey });
+  const refusal = refusalOfAccount(location.value, { accessKey, secretKey });
   if (refusal !== undefined) return fail(refusal);
-  const allowed = allowedHosts === undefined ? ok(place.value) : allowPlace(place.value, allowedHosts);
+  const allowed = allowedHosts === undefined ? ok(location.value) : checkHostAllowed(location.value, allowedHosts);
   return allowed.ok ? ok({ ...allowed.value, accessKey, secretKey }) : fail(['values', allowed.error]);
 }
 
 function refusalOfAccount(
-  { isByIdentity }: ObjectPlace,
+  { isByIdentity }: ObjectStoreLocation,
   { accessKey, secretKey }: ObjectStoreAccount,
 ): Refusal | undefined {
   if (isByIdentity === true) {
@@ -89,10 +89,10 @@ function refusalOfAccount(
     : undefined;
 }
 
-export type ObjectPlace = Omit<ObjectStoreAddress, 'accessKey' | 'secretKey'>;
+export type ObjectStoreLocation = Omit<ObjectStoreAddress, 'accessKey' | 'secretKey'>;
 
 /** Parses the URL of an object store. The error is a clause without a subject. */
-export function parseObjectPlace(text: string): Result<ObjectPlace, string> {
+export function parseObjectStoreLocation(text: string): Result<ObjectStoreLocation, string> {
   if (!URL.canParse(text) || !/^s3:\/\//i.test(text))
     return fail(`is no URL of an object store or a volume; write ${example}, or volume://CLAIM`);
   const url = new URL(text);
@@ -115,7 +115,7 @@ function parseObjects({ hostname: bucket, pathname }: URL): Result<Objects, stri
   return ok({ url: `s3://${bucket}${prefix === '' ? '' : `/${prefix}`}`, bucket, prefix });
 }
 
-function parseServer(options: URLSearchParams, objects: Objects): Result<ObjectPlace, string> {
+function parseServer(options: URLSearchParams, objects: Objects): Result<ObjectStoreLocation, string> {
   const region = options.get('region') ?? usualRegion;
   if (!/^[a-z0-9-]{1,64}$/.test(region)) return fail('has a region with other characters than letters, digits and -');
   const server = serverOf(options.get('endpoint') ?? awsUrlOf('s3', region));

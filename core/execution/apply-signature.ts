@@ -144,13 +144,13 @@ function applyHeader(
   if (!options.has('priority')) options.set('priority', nullText);
   if (!options.has('group_id')) options.set('group_id', quote(group));
   const chord = encodeSignature({ ...body, options });
-  const place = (index: number): [string, JsonText][] => [
+  const positionOptions = (index: number): [string, JsonText][] => [
     ['chord', chord],
     ['group_id', quote(group)],
     ['group_index', quote(index)],
   ];
   const applied = applyMembers(
-    members.map((member, index) => inHeader(member, place(index))),
+    members.map((member, index) => inHeader(member, positionOptions(index))),
     group,
     given,
   );

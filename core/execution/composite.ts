@@ -87,15 +87,15 @@ export function chosenOptions({ options }: Signature): readonly Option[] {
   return [...options].filter(([name]) => !placing.has(name));
 }
 
-const places = ['chord', 'group_id', 'group_index'];
+const positionOptionNames = ['chord', 'group_id', 'group_index'];
 
 /**
  * The options that give a composite's position in a group, to pass on to its final part. If the client has already
  * written a position into that part, it wins: the position on a group itself is not always right.
  */
-function placeOf({ options }: Signature, end: Signature): readonly Option[] {
+function positionOptionsOf({ options }: Signature, end: Signature): readonly Option[] {
   const isPlaced = (end.options.get('chord') ?? nullText) !== nullText;
-  return places.flatMap((name): Option[] => {
+  return positionOptionNames.flatMap((name): Option[] => {
     const text = options.get(name);
     return text === undefined || isPlaced || (name === 'group_id' && !options.has('chord') && end.options.has(name))
       ? []
@@ -104,12 +104,12 @@ function placeOf({ options }: Signature, end: Signature): readonly Option[] {
 }
 
 /** Puts an element into the header of a chord, discarding any position that a client wrote into its final parts. */
-export function inHeader(member: Signature, place: readonly Option[]): Signature {
-  return withOptions(withoutPlace(member), place);
+export function inHeader(member: Signature, position: readonly Option[]): Signature {
+  return withOptions(withoutPosition(member), position);
 }
 
-function withoutPlace(signature: Signature): Signature {
-  const options = new Map([...signature.options].filter(([name]) => !places.includes(name)));
+function withoutPosition(signature: Signature): Signature {
+  const options = new Map([...signature.options].filter(([name]) => !positionOptionNames.includes(name)));
   const fields = new Map(entries(signature.kwargsText));
   const tasks = elements(fields.get('tasks') ?? '') ?? [];
   switch (signature.subtaskType) {
@@ -130,7 +130,7 @@ function withoutPlace(signature: Signature): Signature {
 
 function cleared(text: JsonText): JsonText {
   const decoded = decodeSignature(text);
-  return decoded.ok ? encodeSignature(withoutPlace(decoded.value)) : text;
+  return decoded.ok ? encodeSignature(withoutPosition(decoded.value)) : text;
 }
 
 /**
@@ -164,7 +164,7 @@ export function stepsOf(chain: Signature): Parts {
   const last = steps.pop();
   if (last === undefined) return malformed('MalformedSignature', 'celery.chain has no tasks');
   const id = last.options.has('task_id') ? undefined : chain.options.get('task_id');
-  const options = [...placeOf(chain, last), ...(id === undefined ? [] : [['task_id', id] as const])];
+  const options = [...positionOptionsOf(chain, last), ...(id === undefined ? [] : [['task_id', id] as const])];
   return ok([...steps, withMore(withOptions(last, options), { link: listOption(chain, 'link') })]);
 }
 
@@ -180,7 +180,7 @@ export function membersOf(group: Signature, id: JsonText): Parts {
   const errbacks = { link_error: listOption(group, 'link_error') };
   const members = parts.value.map((member, index) => {
     const groupIndex = Number.isFinite(own) ? own + index / parts.value.length : index;
-    const options = [...placeOf(group, member), ['group_index', stringifyJson(groupIndex)] as const];
+    const options = [...positionOptionsOf(group, member), ['group_index', stringifyJson(groupIndex)] as const];
     const placed = withOptions({ ...member, options: new Map([['group_id', id], ...member.options]) }, options);
     return withMore(placed, index === 0 ? { link: listOption(group, 'link').map(immutable), ...errbacks } : errbacks);
   });
@@ -197,5 +197,5 @@ export function bodyOf(chord: Signature, body: Signature): Signature {
   // A countdown or eta on a chord applies to its header, not to its body.
   const chosen = chosenOptions(chord).filter(([name]) => name !== 'countdown' && name !== 'eta');
   const lists = ['link', 'link_error', 'chain'].map((name) => [name, listOption(chord, name)] as const);
-  return withMore(withOptions(body, [...placeOf(chord, body), ...chosen]), Object.fromEntries(lists));
+  return withMore(withOptions(body, [...positionOptionsOf(chord, body), ...chosen]), Object.fromEntries(lists));
 }

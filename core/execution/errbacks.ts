@@ -35,11 +35,11 @@ export function errbackDrafts(message: TaskMessage, raised: Raised, context: Set
     const errback = decodeSignature(text);
     if (!errback.ok) return [];
     const argsText = errbackArgs(errback.value, message, raised, context);
-    const place = withOptions({ ...errback.value, argsText }, [
+    const member = withOptions({ ...errback.value, argsText }, [
       ['group_id', stringifyJson(group)],
       ['group_index', stringifyJson(index)],
     ]);
-    return [draftOf(place, { parent: message, args: [], context })];
+    return [draftOf(member, { parent: message, args: [], context })];
   });
   return {
     drafts,

@@ -45,45 +45,45 @@ const mostUrgent = 9;
 const mostInMessage = 255;
 
 /** Throws `Untranslatable` for an invalid option. */
-export function callFieldsOf(task: string, given: Parts, place: string, reading: OptionReading): TaskOptions {
-  noteOthers(given, place, reading.notes);
+export function callFieldsOf(task: string, given: Parts, path: string, reading: OptionReading): TaskOptions {
+  noteOthers(given, path, reading.notes);
   const { routeNote, ...declared } = reading.declaredOf(task);
   const own = ownOptions(given);
   if (typeof routeNote === 'string' && !('queue' in own)) reading.notes.add(`route ${task}`, routeNote);
   const options = { ...declared, ...own };
-  const { priority, above } = priorityOf(numberIn(options, 'priority', place), reading);
-  const sent = { ...sentMessageIn(given, place, reading), ...defined({ priority: above }) };
+  const { priority, above } = priorityOf(numberIn(options, 'priority', path), reading);
+  const sent = { ...sentMessageIn(given, path, reading), ...defined({ priority: above }) };
   return defined({
-    queue: queueOf(options, place, reading),
+    queue: queueOf(options, path, reading),
     priority,
-    ...startOf(options, place, reading.notes),
-    expires: expiryOf(options['expires'], place, reading.notes),
-    ...limitsOf(options, place),
-    retry: retryIn(options, place, reading),
-    cache: cacheOf(options, sent, place, reading.notes),
+    ...startOf(options, path, reading.notes),
+    expires: expiryOf(options['expires'], path, reading.notes),
+    ...limitsOf(options, path),
+    retry: retryIn(options, path, reading),
+    cache: cacheOf(options, sent, path, reading.notes),
     sent: Object.keys(sent).length === 0 ? undefined : sent,
   });
 }
 
 /** Like `queue`, `escalateTo` is the broker's name of a queue. */
-function retryIn(options: Fields, place: string, reading: OptionReading): TaskOptions['retry'] {
+function retryIn(options: Fields, path: string, reading: OptionReading): TaskOptions['retry'] {
   if (options[retryOption] === undefined) return undefined;
   const read = readRetry(options[retryOption]);
-  if (!read.ok) throw new Untranslatable(`${place}.options.${retryOption}`, `is no policy: ${read.error}`);
-  return { ...read.value, ...defined({ escalateTo: queueOf({ queue: read.value.escalateTo }, place, reading) }) };
+  if (!read.ok) throw new Untranslatable(`${path}.options.${retryOption}`, `is no policy: ${read.error}`);
+  return { ...read.value, ...defined({ escalateTo: queueOf({ queue: read.value.escalateTo }, path, reading) }) };
 }
 
 /**
  * Turns the cache off for a task that hides its arguments. Viewers see the key of each cache entry, which is a digest
  * of the arguments, and could use it to verify a guess.
  */
-function cacheOf(options: Fields, { headers = {} }: SentMessage, place: string, notes: Notes): TaskOptions['cache'] {
-  const policy = cachePolicyOf(options[cacheOption], place);
+function cacheOf(options: Fields, { headers = {} }: SentMessage, path: string, notes: Notes): TaskOptions['cache'] {
+  const policy = cachePolicyOf(options[cacheOption], path);
   const hiding = policy && reprHeaders.find((name) => headers[name] !== undefined);
   if (hiding === undefined) return policy;
   notes.add(
     'hidden cache',
-    `${place} runs without its cache, whose key would let viewers guess what ${hiding} hides; remove ${hiding} or ${cacheOption}`,
+    `${path} runs without its cache, whose key would let viewers guess what ${hiding} hides; remove ${hiding} or ${cacheOption}`,
   );
   return undefined;
 }
@@ -102,12 +102,12 @@ function priorityOf(given: number | undefined, reading: OptionReading): { priori
   return number > within ? { priority: within, above: number } : { priority: within };
 }
 
-function queueOf(options: Fields, place: string, { taskQueueOf }: OptionReading): string | undefined {
+function queueOf(options: Fields, path: string, { taskQueueOf }: OptionReading): string | undefined {
   const { exchange, routing_key: routingKey } = options;
-  const queue = givenQueue(options['queue'], place);
+  const queue = givenQueue(options['queue'], path);
   if (typeof exchange === 'string' && exchange !== '' && typeof queue !== 'string')
     throw new Untranslatable(
-      place,
+      path,
       `goes to the exchange ${named(exchange)}; a Workflow sends tasks to queues, so write .set(queue=…)`,
     );
   const name = typeof queue === 'string' ? queue : typeof routingKey === 'string' ? routingKey : undefined;
@@ -115,48 +115,48 @@ function queueOf(options: Fields, place: string, { taskQueueOf }: OptionReading)
   const taskQueue = taskQueueOf(name);
   if (taskQueue !== undefined) return taskQueue;
   throw new Untranslatable(
-    place,
+    path,
     `goes to the queue ${named(name)}, which no TaskQueue can have; give it another name`,
   );
 }
 
-function givenQueue(value: unknown, place: string): string | undefined {
+function givenQueue(value: unknown, path: string): string | undefined {
   const name = queueNameIn(value);
   if (name !== undefined || !isGiven(value)) return name;
-  throw new Untranslatable(`${place}.options.queue`, `is no name of a queue: ${named(stringifyJson(value))}`);
+  throw new Untranslatable(`${path}.options.queue`, `is no name of a queue: ${named(stringifyJson(value))}`);
 }
 
 /** As in Celery, `countdown` takes precedence over `eta`. */
-function startOf(options: Fields, place: string, notes: Notes): TaskOptions {
+function startOf(options: Fields, path: string, notes: Notes): TaskOptions {
   const { eta } = options;
-  const countdown = numberIn(options, 'countdown', place) ?? 0;
+  const countdown = numberIn(options, 'countdown', path) ?? 0;
   if (countdown > 0) return { countdownMs: msIn(countdown) };
-  return countdown === 0 && isGiven(eta) ? { etaMs: momentOf(eta, { place: `${place}.options.eta`, notes }) } : {};
+  return countdown === 0 && isGiven(eta) ? { etaMs: momentOf(eta, { place: `${path}.options.eta`, notes }) } : {};
 }
 
-function expiryOf(expires: unknown, place: string, notes: Notes): Expiry | undefined {
+function expiryOf(expires: unknown, path: string, notes: Notes): Expiry | undefined {
   const after = numberOf(expires);
   // A zero or negative duration, as `deadline - now` may give, expires the task. A spec cannot express such a duration.
   if (after !== undefined) return msIn(after) > 0 ? { afterMs: msIn(after) } : { atMs: 0 };
-  return isGiven(expires) ? { atMs: momentOf(expires, { place: `${place}.options.expires`, notes }) } : undefined;
+  return isGiven(expires) ? { atMs: momentOf(expires, { place: `${path}.options.expires`, notes }) } : undefined;
 }
 
 /** A soft limit that is not below the hard limit has no effect in Celery, so it is dropped. */
-function limitsOf(options: Fields, place: string): TaskOptions {
-  const hard = numberIn(options, 'time_limit', place) ?? 0;
-  const soft = numberIn(options, 'soft_time_limit', place) ?? 0;
+function limitsOf(options: Fields, path: string): TaskOptions {
+  const hard = numberIn(options, 'time_limit', path) ?? 0;
+  const soft = numberIn(options, 'soft_time_limit', path) ?? 0;
   return {
     ...(hard > 0 ? { timeLimitMs: msIn(hard) } : {}),
     ...(soft > 0 && (hard <= 0 || soft < hard) ? { softTimeLimitMs: msIn(soft) } : {}),
   };
 }
 
-function numberIn(options: Fields, name: string, place: string): number | undefined {
+function numberIn(options: Fields, name: string, path: string): number | undefined {
   const value = options[name];
   const number = numberOf(value);
   if (number !== undefined || !isGiven(value)) return number;
   throw new Untranslatable(
-    `${place}.options.${name}`,
+    `${path}.options.${name}`,
     `is no number: ${named(stringifyJson(value))}; give one such as 5`,
   );
 }
@@ -165,11 +165,11 @@ function isGiven(value: unknown): boolean {
   return value !== undefined && value !== null;
 }
 
-function noteOthers(options: Parts, place: string, notes: Notes): void {
+function noteOthers(options: Parts, path: string, notes: Notes): void {
   const stamps = stampsIn(options);
   for (const [name, value] of options) {
     const isRead = translated.includes(name) || messageOptions.includes(name) || stamps.has(name);
     if (value.isNull || isRead || withoutMeaning.has(name)) continue;
-    notes.add(`option ${name}`, `${place} has the option ${named(name)}, which a Workflow leaves out`);
+    notes.add(`option ${name}`, `${path} has the option ${named(name)}, which a Workflow leaves out`);
   }
 }

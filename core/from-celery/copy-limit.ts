@@ -20,13 +20,13 @@ export class CopyLimit {
   #length = 0;
 
   /** Throws `Untranslatable` once the canvas exceeds the limit. */
-  count({ args, kwargs, options }: Copied, place: string): void {
+  count({ args, kwargs, options }: Copied, path: string): void {
     this.#copies += args.length + kwargs.size + options.size;
     for (const { text } of [...args, ...kwargs.values(), ...options.values()]) this.#length += text.length;
     if (this.#copies <= mostCopies && this.#length <= limits.sentCanvasBytes) return;
     const most = this.#copies > mostCopies ? mostCopies : `${limits.sentCanvasBytes / 2 ** 20} MiB`;
     throw new Untranslatable(
-      place,
+      path,
       `gets arguments from the groups around it, which copy more than ${most} of them in all; pass a list as one argument, or the address of the data`,
     );
   }

@@ -33,7 +33,7 @@ export function folded(element: Element, folding: Folding, hasInput = false): El
       : undefined;
   };
   const { link, linkError, name, dependsOn } = element;
-  const place = { link, linkError, ...defined({ name, dependsOn }) };
+  const common = { link, linkError, ...defined({ name, dependsOn }) };
   if (element.kind === 'Chain')
     return { ...element, members: element.members.map((each, at) => folded(each, folding, hasInput || at > 0)) };
   if (element.kind !== 'Group' && element.kind !== 'Chord') return element;
@@ -41,10 +41,10 @@ export function folded(element: Element, folding: Folding, hasInput = false): El
     folded(each, folding, hasInput || each.dependsOn !== undefined),
   );
   const map = fold(members, element);
-  if (element.kind === 'Group') return map === undefined ? { ...element, members } : { ...map, ...place };
+  if (element.kind === 'Group') return map === undefined ? { ...element, members } : { ...map, ...common };
   const body = folded(element.body, folding, true);
   if (map === undefined) return { ...element, header: members, body };
-  return { kind: 'Chain', members: [map, ...stepsOf(body)], ...bare, ...place };
+  return { kind: 'Chain', members: [map, ...stepsOf(body)], ...bare, ...common };
 }
 
 /** The first task of an element, if a single task gets its input. */

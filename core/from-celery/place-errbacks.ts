@@ -10,7 +10,7 @@ import { bodyIn, errbacksOfBody, type Placing } from './errbacks-of-body.ts';
 import { bare } from './translate-task.ts';
 
 /** Runs before groups are collapsed, so a map here is a single Celery task. Throws `Untranslatable`. */
-export function placeErrbacks(root: Element, { asCelery }: Pick<Placing, 'asCelery'>): Element {
+export function relocateErrbacks(root: Element, { asCelery }: Pick<Placing, 'asCelery'>): Element {
   return elementsIn(root).some(hasHandlers) ? placed(root, { asCelery, copies: new ErrbackCopies() }) : root;
 }
 

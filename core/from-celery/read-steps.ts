@@ -5,7 +5,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { Steps } from '#core/canvas/element.ts';
 import { CopyLimit } from './copy-limit.ts';
 import type { Notes } from './notes.ts';
-import { placeErrbacks } from './place-errbacks.ts';
+import { relocateErrbacks } from './place-errbacks.ts';
 import { taskQueueName } from './task-queue-name.ts';
 import { translateElement, translateHandlers } from './translate-element.ts';
 import { translateFinally } from './translate-finally.ts';
@@ -43,5 +43,5 @@ export function readSteps(canvas: JsonPart, surroundings: StepSurroundings, note
   const { name: _, ...root } = translateElement(canvas, { ...nothingGiven, options, path: 'canvas', reading });
   const { link, linkError } = translateHandlers(all, 'send_task', reading);
   const whole = { ...root, link: [...root.link, ...link], linkError: [...root.linkError, ...linkError] };
-  return { root: placeErrbacks(whole, { asCelery }), finally: translateFinally(surroundings.finally, reading) };
+  return { root: relocateErrbacks(whole, { asCelery }), finally: translateFinally(surroundings.finally, reading) };
 }

@@ -30,7 +30,7 @@ export const messageOptions: readonly string[] = [
 export interface MessageReading {
   readonly notes: Notes;
   /** Throws `Untranslatable` if no message can carry these headers of a task. */
-  readonly checkHeaders: (headers: ReadonlyMap<string, JsonText>, place: string) => void;
+  readonly checkHeaders: (headers: ReadonlyMap<string, JsonText>, path: string) => void;
 }
 
 const longestHeaderName = 255;
@@ -40,17 +40,17 @@ export function headersUpTo(mostBytes: number, ofCanvas: SentMessage['headers'] 
   const sizeOf = (headers: Iterable<readonly [string, string]>): number =>
     [...headers].reduce((sum, [name, text]) => sum + name.length + text.length, 0);
   const room = mostBytes - sizeOf(Object.entries(ofCanvas));
-  return (headers, place) => {
+  return (headers, path) => {
     const long = [...headers.keys()].find((name) => utf8Length(name) > longestHeaderName);
     if (long !== undefined)
-      throw new Untranslatable(place, `has the header ${named(long)}; give it a name of at most 255 bytes`);
+      throw new Untranslatable(path, `has the header ${named(long)}; give it a name of at most 255 bytes`);
     if (sizeOf(headers) > room)
-      throw new Untranslatable(place, `has more than ${mostBytes} bytes of headers and stamps; pass them as arguments`);
+      throw new Untranslatable(path, `has more than ${mostBytes} bytes of headers and stamps; pass them as arguments`);
   };
 }
 
 /** The id and the headers that Celery would derive from these options. Throws `Untranslatable`. */
-export function sentMessageIn(options: Parts, place: string, { notes, checkHeaders }: MessageReading): SentMessage {
+export function sentMessageIn(options: Parts, path: string, { notes, checkHeaders }: MessageReading): SentMessage {
   const headers = new Map<string, JsonText>();
   for (const [option, header] of asHeaders) {
     const value = options.get(option);
@@ -58,30 +58,30 @@ export function sentMessageIn(options: Parts, place: string, { notes, checkHeade
   }
   const stamps = stampsIn(options);
   if (stamps.size > 0) headers.set('stamped_headers', stringifyJson([...stamps.keys()])).set('stamps', textOf(stamps));
-  for (const [name, value] of partsOf(options.get('headers'), `${place}.options.headers`)) {
+  for (const [name, value] of partsOf(options.get('headers'), `${path}.options.headers`)) {
     if (isTaskHeader(name)) headers.set(name, value.text);
-    else notes.add(`header ${name}`, `${place} has the header ${named(name)}, which only Arpeggio sets; rename it`);
+    else notes.add(`header ${name}`, `${path} has the header ${named(name)}, which only Arpeggio sets; rename it`);
   }
-  checkHeaders(headers, place);
-  const id = idIn(options, 'task_id', place);
+  checkHeaders(headers, path);
+  const id = idIn(options, 'task_id', path);
   if (id !== undefined && decodeTaskId(id) !== undefined)
-    notes.add('foreign id', `${place} has the task_id of a task of a Workflow, and runs with another; give it its own`);
+    notes.add('foreign id', `${path} has the task_id of a task of a Workflow, and runs with another; give it its own`);
   return defined({
     id,
-    rootId: idIn(options, 'root_id', place),
-    parentId: idIn(options, 'parent_id', place),
+    rootId: idIn(options, 'root_id', path),
+    parentId: idIn(options, 'parent_id', path),
     headers: headers.size === 0 ? undefined : Object.fromEntries(headers),
   });
 }
 
-function idIn(options: Parts, name: string, place: string): string | undefined {
+function idIn(options: Parts, name: string, path: string): string | undefined {
   const value = options.get(name);
   if (!isGiven(value)) return undefined;
   // kombu writes a `UUID` as an object with its hex digits.
   const digits = value.fields()?.get('__value__')?.fields()?.get('hex')?.string;
   const id = value.string ?? digits?.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   if (id === undefined)
-    throw new Untranslatable(`${place}.options.${name}`, `is no text: ${named(value.text)}; write str(…) around it`);
+    throw new Untranslatable(`${path}.options.${name}`, `is no text: ${named(value.text)}; write str(…) around it`);
   return id === '' ? undefined : id;
 }
 

@@ -9,11 +9,11 @@ import { readBounds } from './read-bounds.ts';
 import { mergedOptions } from './sent-message.ts';
 import { stepTask } from './step-task.ts';
 import { translateMap } from './translate-map.ts';
-import { bare, nothingGiven, translateCall, type Given, type Place, type Reading } from './translate-task.ts';
+import { bare, nothingGiven, translateCall, type Given, type SignatureScope, type Reading } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { isGiven, noParts, readSignature, signaturesIn, type Parts, type WireSignature } from './wire-signature.ts';
 
-type Translate = (found: WireSignature, place: Place) => Element;
+type Translate = (found: WireSignature, scope: SignatureScope) => Element;
 
 const translators: ReadonlyMap<string, Translate> = new Map<string, Translate>([
   ['celery.chain', translateChain],
@@ -29,35 +29,35 @@ const translators: ReadonlyMap<string, Translate> = new Map<string, Translate>([
  * Translates one signature and everything within it. Throws `Untranslatable`. Depth is not limited here: Celery nests
  * each fan-out of a flat chain into the previous one, and the translation flattens that chain again.
  */
-export function translateElement(value: JsonPart | undefined, place: Place): Element {
-  const found = readSignature(value, place.path);
-  if (found.task === stepTask) return translateStep(found, place);
+export function translateElement(value: JsonPart | undefined, scope: SignatureScope): Element {
+  const found = readSignature(value, scope.path);
+  if (found.task === stepTask) return translateStep(found, scope);
   // The caller waits for the whole list under one id, so these stay the single tasks that they are in Celery.
   const element =
-    place.reading.asCelery && /^celery[.](star)?map$/.test(found.task)
-      ? translateCall({ ...found, immutable: true }, place)
-      : (translators.get(found.task) ?? translateCall)(found, place);
-  return { ...element, ...translateHandlers(found.options, place.path, place.reading) };
+    scope.reading.asCelery && /^celery[.](star)?map$/.test(found.task)
+      ? translateCall({ ...found, immutable: true }, scope)
+      : (translators.get(found.task) ?? translateCall)(found, scope);
+  return { ...element, ...translateHandlers(found.options, scope.path, scope.reading) };
 }
 
 /** A member that waits for others gets their results, and not the arguments with which its group is called. */
-function translateStep({ kwargs }: WireSignature, place: Place): Element {
+function translateStep({ kwargs }: WireSignature, scope: SignatureScope): Element {
   const name = kwargs.get('name')?.string;
   const names = signaturesIn(kwargs.get('dependsOn')).map((each) => each.string ?? each.text);
   const dependsOn = names.length === 0 ? undefined : names;
-  const element = translateElement(kwargs.get('element'), dependsOn === undefined ? place : { ...place, args: [] });
+  const element = translateElement(kwargs.get('element'), dependsOn === undefined ? scope : { ...scope, args: [] });
   return { ...element, ...defined({ name, dependsOn }) };
 }
 
 /** `link` and `link_error` of a signature, which are lists, or one signature alone. Throws `Untranslatable`. */
 export function translateHandlers(
   options: Parts,
-  place: string,
+  path: string,
   reading: Reading,
 ): Pick<Element, 'link' | 'linkError'> {
   const handlersIn = (option: string): readonly Element[] =>
     signaturesIn(options.get(option)).map((each, at) =>
-      translateElement(each, { ...nothingGiven, path: `${place}.${option}[${at}]`, reading }),
+      translateElement(each, { ...nothingGiven, path: `${path}.${option}[${at}]`, reading }),
     );
   return { link: handlersIn('link'), linkError: handlersIn('link_error') };
 }
@@ -81,9 +81,9 @@ function passedOn({ args, kwargs, options, immutable }: WireSignature, given: Gi
 }
 
 /** Only the first step gets the options of a chain. */
-function translateChain(found: WireSignature, place: Place): Element {
-  const { path, reading } = place;
-  const given = passedOn(found, place);
+function translateChain(found: WireSignature, scope: SignatureScope): Element {
+  const { path, reading } = scope;
+  const given = passedOn(found, scope);
   const steps = signaturesIn(found.kwargs.get('tasks')).map((each, at, all) =>
     translateElement(each, {
       ...(at === 0 ? given : nothingGiven),
@@ -108,9 +108,9 @@ export function isNamedOrWaits({ name, dependsOn }: Element): boolean {
   return name !== undefined || dependsOn !== undefined;
 }
 
-function translateGroup(found: WireSignature, place: Place): Element {
-  const { path, reading } = place;
-  const given = passedOn(found, place);
+function translateGroup(found: WireSignature, scope: SignatureScope): Element {
+  const { path, reading } = scope;
+  const given = passedOn(found, scope);
   const within = { ...given, path: `${path}.tasks`, reading };
   const members = translateMembers(found.kwargs.get('tasks'), given.ofLast.get('task_id'), within);
   return { kind: 'Group', members, ...readBounds(found), ...bare };
@@ -120,30 +120,30 @@ function translateGroup(found: WireSignature, place: Place): Element {
 function translateMembers(
   value: JsonPart | undefined,
   groupId: JsonPart | undefined,
-  place: Place,
+  scope: SignatureScope,
 ): readonly Element[] {
   const members: Element[] = [];
   for (const [at, each] of signaturesIn(value).entries()) {
-    const ofLast = isGiven(groupId) ? placeInGroup(groupId, members.length) : noParts;
-    const member = translateElement(each, { ...place, ofLast, path: `${place.path}[${at}]` });
+    const ofLast = isGiven(groupId) ? groupPositionOptions(groupId, members.length) : noParts;
+    const member = translateElement(each, { ...scope, ofLast, path: `${scope.path}[${at}]` });
     if (member.kind !== 'Chain' || member.members.length > 0) members.push(member);
   }
   return members;
 }
 
-function placeInGroup(groupId: JsonPart, index: number): Parts {
+function groupPositionOptions(groupId: JsonPart, index: number): Parts {
   return new Map([
     ['group_id', groupId],
     ['group_index', JsonPart.of(String(index))],
   ]);
 }
 
-function translateChord(found: WireSignature, place: Place): Element {
-  const { path, reading } = place;
+function translateChord(found: WireSignature, scope: SignatureScope): Element {
+  const { path, reading } = scope;
   const body = found.kwargs.get('body');
   if (!isGiven(body))
     throw new Untranslatable(path, 'is a chord without a body; give it one, or send its header as a group');
-  const given = passedOn(found, place);
+  const given = passedOn(found, scope);
   const { members, options } = headerOf(found.kwargs.get('header'));
   const header = translateMembers(members, options.get('task_id'), {
     ...{ ...given, path: `${path}.header`, reading },
@@ -168,9 +168,9 @@ function headerOf(value: JsonPart | undefined): { readonly members: JsonPart | u
  * Translates `arpeggio.map`. Without its own items it iterates over the argument of the call, or else over the result
  * of the previous step.
  */
-function translateParallelMap(found: WireSignature, place: Place): Element {
-  const { path, reading } = place;
-  const { args, options } = passedOn(found, place);
+function translateParallelMap(found: WireSignature, scope: SignatureScope): Element {
+  const { path, reading } = scope;
+  const { args, options } = passedOn(found, scope);
   const list = found.kwargs.get('it') ?? args[0];
   const items = list?.items()?.map(({ text }) => text);
   if (list !== undefined && items === undefined) throw new Untranslatable(`${path}.it`, 'is no list');

@@ -5,20 +5,20 @@ import { parseSpelled } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';
 import { numberOf } from './celery-time.ts';
-import { bare, nothingGiven, translateCall, type Place } from './translate-task.ts';
+import { bare, nothingGiven, translateCall, type SignatureScope } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { noParts, readSignature, type WireSignature } from './wire-signature.ts';
 
 /** As in Celery, one worker runs all items of a map sequentially, and `chunks` returns one list for each chunk. */
-export function translateMap(found: WireSignature, place: Place): Element {
-  const { path, reading } = place;
+export function translateMap(found: WireSignature, scope: SignatureScope): Element {
+  const { path, reading } = scope;
   const items = found.kwargs.get('it')?.items();
   if (items === undefined) throw new Untranslatable(`${path}.it`, 'is no list');
   const texts = items.map(({ text }) => text);
   const { task } = readSignature(found.kwargs.get('task'), `${path}.task`);
   // The options of the map itself say how its message is sent. Those of the task have no effect in Celery.
   const call = { task, args: [], kwargs: noParts, options: found.options, immutable: false };
-  const each = translateCall(call, { ...nothingGiven, options: place.options, ofLast: place.ofLast, path, reading });
+  const each = translateCall(call, { ...nothingGiven, options: scope.options, ofLast: scope.ofLast, path, reading });
   const unpack = found.task !== 'celery.map';
   if (found.task !== 'celery.chunks') return mapOf(each, texts, unpack);
   const size = Math.max(1, Math.trunc(numberOf(parseSpelled(found.kwargs.get('n')?.text ?? '1')) ?? 1));

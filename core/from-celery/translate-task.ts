@@ -23,7 +23,7 @@ export interface Given {
 }
 
 /** The position of an element, and what it inherits. */
-export interface Place extends Given {
+export interface SignatureScope extends Given {
   /** The path for error messages: `canvas.tasks[1].header[0]`. */
   readonly path: string;
   readonly reading: Reading;
@@ -35,14 +35,14 @@ export const nothingGiven: Given = { args: [], kwargs: noParts, options: noParts
 export const bare = { onFailure: 'Fail', link: [], linkError: [] } as const;
 
 /** Translates a task without its handlers. Throws `Untranslatable`. */
-export function translateCall(found: WireSignature, place: Place): TaskElement {
-  const { path, reading } = place;
+export function translateCall(found: WireSignature, scope: SignatureScope): TaskElement {
+  const { path, reading } = scope;
   const { task, immutable } = found;
-  reading.copyLimit.count(place, path);
-  const args = immutable ? found.args : [...place.args, ...found.args];
-  const kwargs = immutable ? found.kwargs : new Map([...found.kwargs, ...place.kwargs]);
-  const options = new Map(mergedOptions(found.options, place.options));
-  for (const [name, value] of place.ofLast) if (!isGiven(options.get(name))) options.set(name, value);
+  reading.copyLimit.count(scope, path);
+  const args = immutable ? found.args : [...scope.args, ...found.args];
+  const kwargs = immutable ? found.kwargs : new Map([...found.kwargs, ...scope.kwargs]);
+  const options = new Map(mergedOptions(found.options, scope.options));
+  for (const [name, value] of scope.ofLast) if (!isGiven(options.get(name))) options.set(name, value);
   return {
     kind: 'Task',
     ...{ task, args: args.map(({ text }) => text), kwargs: textOf(kwargs), immutable },

@@ -5,7 +5,7 @@
 export class Untranslatable extends Error {
   override readonly name = 'Untranslatable';
 
-  constructor(place: string, message: string) {
-    super(`${place} ${message}`);
+  constructor(path: string, message: string) {
+    super(`${path} ${message}`);
   }
 }

@@ -23,16 +23,16 @@ export interface WireSignature {
 export const noParts: Parts = new Map();
 
 /** Reads one signature. `path` locates it in error messages: `canvas.tasks[1]`. Throws `Untranslatable`. */
-export function readSignature(value: JsonPart | undefined, place: string): WireSignature {
+export function readSignature(value: JsonPart | undefined, path: string): WireSignature {
   const fields = value?.fields() ?? noParts;
   const task = fields.get('task')?.string;
   if (task === undefined)
-    throw new Untranslatable(place, 'is no signature; send what task.s(…), chain(…), group(…) or chord(…) returns');
+    throw new Untranslatable(path, 'is no signature; send what task.s(…), chain(…), group(…) or chord(…) returns');
   return {
     task,
-    args: listOf(fields.get('args'), `${place}.args`),
-    kwargs: partsOf(fields.get('kwargs'), `${place}.kwargs`),
-    options: partsOf(fields.get('options'), `${place}.options`),
+    args: listOf(fields.get('args'), `${path}.args`),
+    kwargs: partsOf(fields.get('kwargs'), `${path}.kwargs`),
+    options: partsOf(fields.get('options'), `${path}.options`),
     immutable: fields.get('immutable')?.text === 'true',
   };
 }
@@ -56,15 +56,15 @@ export function named(text: string): string {
   return cutText(text, 100);
 }
 
-function listOf(value: JsonPart | undefined, place: string): readonly JsonPart[] {
+function listOf(value: JsonPart | undefined, path: string): readonly JsonPart[] {
   const items = isGiven(value) ? value.items() : [];
   if (items !== undefined) return items;
-  throw new Untranslatable(place, 'is no list');
+  throw new Untranslatable(path, 'is no list');
 }
 
 /** Throws `Untranslatable`. */
-export function partsOf(value: JsonPart | undefined, place: string): Parts {
+export function partsOf(value: JsonPart | undefined, path: string): Parts {
   const fields = isGiven(value) ? value.fields() : noParts;
   if (fields !== undefined) return fields;
-  throw new Untranslatable(place, 'is no object');
+  throw new Untranslatable(path, 'is no object');
 }

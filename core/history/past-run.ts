@@ -55,7 +55,7 @@ export function pastSummary({ workflow, status, view, queueOf }: EndedRun): Past
   const { name, labels = {} } = workflow.metadata;
   const { state = '', finishedAt = '', startedAt, duration, total = 0, done = 0, failed = 0, conditions = [] } = status;
   const [{ message } = { message: '' }] = conditions;
-  const { tasks, queues } = placesOf(view, queueOf);
+  const { tasks, queues } = tasksAndQueuesOf(view, queueOf);
   return {
     ...{ uid: runUidOf(workflow), workflow: name, state, message: cutText(message, most.messageCharacters) },
     ...defined({ startedAt, duration, run: status.run === run48Of(runUidOf(workflow)) ? undefined : status.run }),
@@ -84,7 +84,7 @@ export function pastDetails({ workflow: { spec }, status, view, times }: EndedRu
  * Collects the task names of a run and the queues that they were sent to. Among tasks that are routed alike, only the
  * first is looked up.
  */
-function placesOf({ plan, state }: RunView, queueOf: EndedRun['queueOf']): Pick<PastSummary, 'tasks' | 'queues'> {
+function tasksAndQueuesOf({ plan, state }: RunView, queueOf: EndedRun['queueOf']): Pick<PastSummary, 'tasks' | 'queues'> {
   const [tasks, queues] = [new Set<string>(), new Set<string>()];
   const firsts = alikeOf(plan);
   for (const step of plan.steps) {

@@ -18,12 +18,12 @@ export function shapeOf({ steps }: Plan): string | undefined {
 }
 
 function shapeOfStep(step: PlanStep): string {
-  const place = `${step.path} ${step.kind}`;
-  if (step.kind === 'Task') return `${place} ${step.task} ${step.queue ?? ''} ${step.countdownMs ?? ''}`;
-  if (step.kind !== 'Map') return place;
+  const prefix = `${step.path} ${step.kind}`;
+  if (step.kind === 'Task') return `${prefix} ${step.task} ${step.queue ?? ''} ${step.countdownMs ?? ''}`;
+  if (step.kind !== 'Map') return prefix;
   const items = itemsOf(step);
   const size = items === undefined ? 'Input' : Math.round(Math.log2(items / (step.chunk ?? 1) + 1));
-  return `${place} ${size}${step.maxParallel === undefined ? '' : ` by ${step.maxParallel}`}`;
+  return `${prefix} ${size}${step.maxParallel === undefined ? '' : ` by ${step.maxParallel}`}`;
 }
 
 /** Returns the number of items of a map, or undefined if an earlier step returns the items. */

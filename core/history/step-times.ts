@@ -38,9 +38,9 @@ function firstAlike(steps: readonly PlanStep[]): readonly number[] {
   if (steps.length <= mostTimedSteps) return steps.map(({ index }) => index);
   const firsts = new Map<string, number>();
   return steps.map((step) => {
-    const place = `${step.path.replaceAll(/(group|header)\[\d+\]/g, '$1')} ${step.kind === 'Task' ? step.task : ''}`;
-    firsts.set(place, firsts.get(place) ?? step.index);
-    return firsts.get(place) ?? step.index;
+    const pattern = `${step.path.replaceAll(/(group|header)\[\d+\]/g, '$1')} ${step.kind === 'Task' ? step.task : ''}`;
+    firsts.set(pattern, firsts.get(pattern) ?? step.index);
+    return firsts.get(pattern) ?? step.index;
   });
 }
 

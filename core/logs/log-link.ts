@@ -12,7 +12,7 @@ export interface LoggingPool {
 }
 
 /** What is known about the attempt. */
-export interface LogPlace {
+export interface LogLinkContext {
   readonly namespace: string;
   readonly workflow?: string | undefined;
   readonly pool?: string | undefined;
@@ -23,14 +23,14 @@ export interface LogPlace {
 }
 
 /** The pool of an attempt. Its pods are named `<pool>-<template>-<pod>`. */
-export function poolAt<Pool extends LoggingPool>(pools: readonly Pool[], { pool, pod }: LogPlace): Pool | undefined {
+export function poolAt<Pool extends LoggingPool>(pools: readonly Pool[], { pool, pod }: LogLinkContext): Pool | undefined {
   const name = pool ?? pod?.replace(/(?:-[a-z0-9]+)?-[a-z0-9]+$/, '');
   return pools.find(({ metadata }) => metadata.name === name);
 }
 
 /** If the pool of an attempt is unknown, a template is used only if all pools have the same one. */
-export function logTemplateAt(pools: readonly LoggingPool[], place: LogPlace): string | undefined {
-  const own = poolAt(pools, place);
+export function logTemplateAt(pools: readonly LoggingPool[], context: LogLinkContext): string | undefined {
+  const own = poolAt(pools, context);
   const templates = new Set((own ? [own] : pools).map(({ metadata }) => metadata.annotations?.[logUrlAnnotation]));
   return templates.size === 1 ? [...templates][0] : undefined;
 }
@@ -39,10 +39,10 @@ export function logTemplateAt(pools: readonly LoggingPool[], place: LogPlace): s
  * Fills in a template such as `https://logs.example/?pod={pod}&task={taskId}&from={from}&to={to}`. Other braces are
  * left alone, such as those of a Loki query.
  */
-export function logLink(template: string, place: LogPlace, nowMs: number): string {
-  const { namespace, workflow, pool, pod, taskId } = place;
-  const from = place.from ?? timeOf(nowMs - logLimits.ageMs);
-  const to = place.to ?? timeOf(nowMs);
+export function logLink(template: string, context: LogLinkContext, nowMs: number): string {
+  const { namespace, workflow, pool, pod, taskId } = context;
+  const from = context.from ?? timeOf(nowMs - logLimits.ageMs);
+  const to = context.to ?? timeOf(nowMs);
   // Widen the range: times in a status are truncated to seconds, and the line about a failure is logged after the end.
   const [fromMs, toMs] = [String(msOf(from) - 1_000), String(msOf(to) + 5_000)];
   const values: Readonly<Record<string, string | undefined>> = {

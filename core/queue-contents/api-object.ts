@@ -2,7 +2,7 @@
 // tasks and dead letters. These objects are computed from Redis on request, and are not stored in the cluster.
 import { isoOf, msOf } from '../base/iso-date.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
-import { contentName, contentUid, type ContentPlace } from './content-name.ts';
+import { contentName, contentUid, type EntryRef } from './content-name.ts';
 
 /** The part that all objects of the data API have in common. */
 export interface ApiObject<Kind extends string = string> {
@@ -19,7 +19,7 @@ export interface ApiObject<Kind extends string = string> {
 
 export interface ObjectFacts {
   readonly namespace: string;
-  readonly place: ContentPlace;
+  readonly place: EntryRef;
   /** Values that Kubernetes does not allow in labels are omitted. */
   readonly labels: Readonly<Record<string, string>>;
   readonly createdAt: string | undefined;

@@ -2,7 +2,7 @@
 // is `<queue>-<digest of the entry>`, so the entry can be found again from the name alone.
 
 /** Identifies a list entry: its TaskQueue, and its mark, which is a short digest of the entry. */
-export interface ContentPlace {
+export interface EntryRef {
   readonly queue: string;
   readonly mark: string;
 }
@@ -13,17 +13,17 @@ export const markLength = 12;
 const shape = new RegExp(`^(.+)-([0-9a-f]{${markLength}})$`);
 
 /** Returns the name of the entry's object. It contains the queue, so that a lookup need not search other queues. */
-export function contentName({ queue, mark }: ContentPlace): string {
+export function contentName({ queue, mark }: EntryRef): string {
   return `${queue}-${mark}`;
 }
 
 /** Inverse of `entryNameOf`. Returns undefined if no object can have this name. */
-export function placeOf(name: string): ContentPlace | undefined {
+export function parseEntryName(name: string): EntryRef | undefined {
   const [, queue, mark] = shape.exec(name) ?? [];
   return queue === undefined || mark === undefined ? undefined : { queue, mark };
 }
 
 /** Returns a UID that is always the same for a name, because Kubernetes requires one. */
-export function contentUid({ mark }: ContentPlace): string {
+export function contentUid({ mark }: EntryRef): string {
   return `00000000-0000-8000-8000-${mark}`;
 }

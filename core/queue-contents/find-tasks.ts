@@ -20,7 +20,7 @@ export interface ShownRun {
 }
 
 /** The task after which the next page starts. `pass` is 1 in the second scan of the run, after the failed tasks. */
-export interface TaskPlace {
+export interface TaskCursor {
   readonly pass: number;
   readonly step: number;
   readonly member: number;
@@ -32,13 +32,13 @@ export interface TaskSearch {
   /** Whether failed tasks come before all others. Otherwise tasks come in the order of the spec. */
   readonly failedFirst: boolean;
   readonly limit: number;
-  readonly after: TaskPlace | undefined;
+  readonly after: TaskCursor | undefined;
 }
 
 export interface FoundTasks {
   readonly tasks: readonly TaskSlot[];
   /** The last task of a full page. Undefined if the run has no further tasks. */
-  readonly last?: TaskPlace;
+  readonly last?: TaskCursor;
 }
 
 const bad: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);
@@ -95,7 +95,7 @@ function taskTexts(
   };
 }
 
-function* slotsAfter(view: RunView, pass: number, last: TaskPlace | undefined): Generator<TaskSlot> {
+function* slotsAfter(view: RunView, pass: number, last: TaskCursor | undefined): Generator<TaskSlot> {
   const after = last?.pass === pass ? last : { step: 0, member: -1 };
   for (let index = after.step; index < view.plan.steps.length; index += 1) {
     const step = view.plan.steps[index];

@@ -1,7 +1,7 @@
 // Converts an entry of a queue's dead letter list in Redis into a DeadLetter object of the data API, and defines its
 // columns in `kubectl get`.
 import { apiObject, type ApiObject } from './api-object.ts';
-import type { ContentPlace } from './content-name.ts';
+import type { EntryRef } from './content-name.ts';
 import { letterIn, type ListEntry } from './list-entry.ts';
 import { factsOf, type MessageFacts, type Shown } from './message-facts.ts';
 import { ageText, type Column } from './table.ts';
@@ -23,7 +23,7 @@ export function showDeadLetter(
 ): FoundLetter {
   const { reason, message, at, shown: buried } = letterIn(entry);
   const facts = factsOf(buried, shown);
-  const place: ContentPlace = { queue, mark: entry.mark };
+  const place: EntryRef = { queue, mark: entry.mark };
   const fields: DeadLetterFields = {
     queue,
     task: facts.task,

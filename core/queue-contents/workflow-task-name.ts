@@ -15,8 +15,8 @@ export interface NamedTask {
  * is a colon, because the name of a Workflow may contain dots but no colon.
  */
 export function workflowTaskName(workflow: string, step: PlanStep, positions: readonly number[]): string {
-  const place = placeName(step, positions);
-  return place === '' ? workflow : `${workflow}:${place}`;
+  const pathName = taskPathName(step, positions);
+  return pathName === '' ? workflow : `${workflow}:${pathName}`;
 }
 
 export function namedTaskOf(name: string): NamedTask {
@@ -25,7 +25,7 @@ export function namedTaskOf(name: string): NamedTask {
 }
 
 /** Returns the part of the name after the colon. */
-export function placeName({ path }: Pick<PlanStep, 'path'>, positions: readonly number[]): string {
+export function taskPathName({ path }: Pick<PlanStep, 'path'>, positions: readonly number[]): string {
   const words = path.replace(/^spec\.?/, '').replace(/\[(\d+)\]/g, '-$1');
   return [words.toLowerCase(), ...positions].join('.');
 }

@@ -50,8 +50,8 @@ export function parseWorkflowSpec(value: unknown): Result<WorkflowSpec, readonly
   const fields = asFields(value, 'spec', walk);
   if (fields !== undefined) {
     checkRoot(fields, walk);
-    const place = { walk, spot: spotWithin(runSpot, 0), isInHandler: false, hasInput: false };
-    checkElement(fields, 'spec', place);
+    const context = { walk, spot: spotWithin(runSpot, 0), isInHandler: false, hasInput: false };
+    checkElement(fields, 'spec', context);
     checkSignatures(fields['finally'], 'spec.finally', { walk, spot: spotWithin(runSpot, 1) });
     checkLeaves(fields, 'spec', { walk, keys: runLeafKeys });
     checkReferences(walk);
@@ -61,7 +61,7 @@ export function parseWorkflowSpec(value: unknown): Result<WorkflowSpec, readonly
   return walk.problems.length === 0 ? ok(withoutEmptyKeys(value) as WorkflowSpec) : fail(walk.problems);
 }
 
-interface Place {
+interface ElementContext {
   readonly walk: Walk;
   readonly spot: Spot;
   /** Whether the element is a callback or errback, or inside one. */
@@ -84,27 +84,27 @@ function checkRoot(fields: Fields, walk: Walk): void {
   checkKeys(known, 'spec', { walk, keys: rootKeys });
 }
 
-function checkElement(fields: Fields, path: string, place: Place, isSibling = false): void {
-  const { walk, spot } = place;
-  if (!mayGoOn(path, place)) return;
+function checkElement(fields: Fields, path: string, context: ElementContext, isSibling = false): void {
+  const { walk, spot } = context;
+  if (!mayGoOn(path, context)) return;
   if (spot.order === handlerOrder) checkKeys(fields, path, { walk, keys: handlerKeys });
   else if (spot.parent !== runSpot) {
     checkKeys(fields, path, { walk, keys: elementKeys });
-    checkStep(fields, path, place, isSibling);
+    checkStep(fields, path, context, isSibling);
   }
-  for (const key of ['link', 'linkError']) checkHandlers(fields[key], `${path}.${key}`, place);
+  for (const key of ['link', 'linkError']) checkHandlers(fields[key], `${path}.${key}`, context);
   const kind = kindOf(fields, path, walk);
   checkMaxFailures(fields, path, kind, walk);
-  if (place.isInHandler) refuseMemberFields(fields, path, walk);
-  if (kind === 'task') checkTask(fields, path, place);
+  if (context.isInHandler) refuseMemberFields(fields, path, walk);
+  if (kind === 'task') checkTask(fields, path, context);
   else if (kind !== undefined) {
     checkTaskFieldsAbsent(fields, path, { kind, walk });
-    checkComposite[kind](fields[kind], `${path}.${kind}`, place);
+    checkComposite[kind](fields[kind], `${path}.${kind}`, context);
   }
 }
 
 /** Counts the element and checks the limits. Returns false when the walk must not go deeper. */
-function mayGoOn(path: string, { walk, spot }: Pick<Place, 'walk' | 'spot'>): boolean {
+function mayGoOn(path: string, { walk, spot }: Pick<ElementContext, 'walk' | 'spot'>): boolean {
   countMembers(1, path, walk);
   if (spot.depth > limits.canvasDepth) {
     refuse(
@@ -143,23 +143,23 @@ function checkTaskFieldsAbsent(
   path: string,
   { kind, walk }: { readonly kind: ElementKind; readonly walk: Walk },
 ): void {
-  const place = kind === 'map' ? 'into the map, beside its task' : 'to the tasks within';
+  const target = kind === 'map' ? 'into the map, beside its task' : 'to the tasks within';
   for (const key of taskFieldNames)
     if (fields[key] !== undefined)
-      refuse(walk, `${path}.${key}`, `goes with a task only; this is a ${kind}, so give it ${place}`);
+      refuse(walk, `${path}.${key}`, `goes with a task only; this is a ${kind}, so give it ${target}`);
 }
 
-type CheckComposite = (value: unknown, path: string, place: Place) => void;
+type CheckComposite = (value: unknown, path: string, context: ElementContext) => void;
 
 const checkComposite: Readonly<Record<Exclude<ElementKind, 'task'>, CheckComposite>> = {
-  chain: (value, path, place) => checkElements(value, path, { ...place, max: chainMax, inOrder: true }),
-  group: (value, path, place) => checkElements(value, path, { ...place, max: groupMax, inOrder: false }),
+  chain: (value, path, context) => checkElements(value, path, { ...context, max: chainMax, inOrder: true }),
+  group: (value, path, context) => checkElements(value, path, { ...context, max: groupMax, inOrder: false }),
   chord: checkChord,
   map: checkMapElement,
 };
 
-function checkChord(value: unknown, path: string, place: Place): void {
-  const { walk, spot } = place;
+function checkChord(value: unknown, path: string, context: ElementContext): void {
+  const { walk, spot } = context;
   const fields = asFields(value, path, walk);
   if (fields === undefined) return;
   const keys = ['header', 'body'];
@@ -173,23 +173,23 @@ function checkChord(value: unknown, path: string, place: Place): void {
         `has no ${key}; a chord is a header, which is a list of elements, and a body, which is one element`,
       );
   const { header, body } = fields;
-  if (header !== undefined) checkElements(header, `${path}.header`, { ...place, max: groupMax, inOrder: false });
+  if (header !== undefined) checkElements(header, `${path}.header`, { ...context, max: groupMax, inOrder: false });
   const inner = body === undefined ? undefined : asFields(body, `${path}.body`, walk);
-  if (inner !== undefined) checkElement(inner, `${path}.body`, { ...place, spot: spotWithin(spot, 1), hasInput: true });
+  if (inner !== undefined) checkElement(inner, `${path}.body`, { ...context, spot: spotWithin(spot, 1), hasInput: true });
 }
 
-function checkMapElement(value: unknown, path: string, place: Place): void {
-  const { walk, spot } = place;
+function checkMapElement(value: unknown, path: string, context: ElementContext): void {
+  const { walk, spot } = context;
   const fields = asFields(value, path, walk);
   if (fields === undefined) return;
-  if (place.isInHandler) refuseMemberFields(fields, path, walk);
-  const items = checkMap(fields, path, place);
-  if (fields['over'] === undefined && fields['range'] === undefined) checkMapOverInput(path, place);
-  refuseNamedListInHandler(fields, path, place);
+  if (context.isInHandler) refuseMemberFields(fields, path, walk);
+  const items = checkMap(fields, path, context);
+  if (fields['over'] === undefined && fields['range'] === undefined) checkMapOverInput(path, context);
+  refuseNamedListInHandler(fields, path, context);
   const had = walk.members;
   const each = fields['each'] === undefined ? undefined : asFields(fields['each'], `${path}.each`, walk);
   if (each === undefined) countMembers(1, path, walk);
-  else checkElement(each, `${path}.each`, { ...place, spot: spotWithin(spot, 0, true), hasInput: true });
+  else checkElement(each, `${path}.each`, { ...context, spot: spotWithin(spot, 0, true), hasInput: true });
   if (items !== undefined && items > 1) countMembers((items - 1) * (walk.members - had), path, walk);
 }
 
@@ -197,12 +197,12 @@ function checkMapElement(value: unknown, path: string, place: Place): void {
  * Rejects a `$result` as the items of a map in a handler. A handler runs again in each round, but its map keeps the
  * members that it had.
  */
-function refuseNamedListInHandler({ over }: Fields, path: string, { walk, isInHandler }: Place): void {
+function refuseNamedListInHandler({ over }: Fields, path: string, { walk, isInHandler }: ElementContext): void {
   if (isInHandler && isNamedResult(over))
     refuse(walk, `${path}.over`, 'must be a list within link and linkError; give the result to a task in args');
 }
 
-function checkMapOverInput(path: string, { walk, hasInput, isInHandler }: Place): void {
+function checkMapOverInput(path: string, { walk, hasInput, isInHandler }: ElementContext): void {
   if (isInHandler) refuse(walk, path, 'has no items: within link and linkError a map needs over or range');
   else if (!hasInput)
     refuse(
@@ -212,7 +212,7 @@ function checkMapOverInput(path: string, { walk, hasInput, isInHandler }: Place)
     );
 }
 
-interface List extends Place {
+interface List extends ElementContext {
   readonly max: number;
   /** Whether the elements run one after the other. */
   readonly inOrder: boolean;
@@ -234,18 +234,18 @@ function checkElements(value: unknown, path: string, { max, inOrder, ...place }:
   if (!inOrder && !place.isInHandler) checkDependsOn(members, walk);
 }
 
-function checkHandlers(value: unknown, path: string, place: Place): void {
+function checkHandlers(value: unknown, path: string, context: ElementContext): void {
   if (value === undefined) return;
-  const { walk } = place;
+  const { walk } = context;
   for (const [index, item] of asList(value, path, { walk, max: handlersMax }).entries()) {
     const fields = asFields(item, `${path}[${index}]`, walk);
     // A handler does not count as a nesting level, so that an element on the last level may have handlers.
-    const spot = { ...spotWithin(place.spot, handlerOrder), depth: place.spot.depth + Number(place.isInHandler) };
-    if (fields !== undefined) checkElement(fields, `${path}[${index}]`, { ...place, spot, isInHandler: true });
+    const spot = { ...spotWithin(context.spot, handlerOrder), depth: context.spot.depth + Number(context.isInHandler) };
+    if (fields !== undefined) checkElement(fields, `${path}[${index}]`, { ...context, spot, isInHandler: true });
   }
 }
 
-function checkSignatures(value: unknown, path: string, { walk, spot }: Pick<Place, 'walk' | 'spot'>): void {
+function checkSignatures(value: unknown, path: string, { walk, spot }: Pick<ElementContext, 'walk' | 'spot'>): void {
   if (value === undefined) return;
   for (const [index, item] of asList(value, path, { walk, max: handlersMax }).entries()) {
     const inner = `${path}[${index}]`;

@@ -16,7 +16,7 @@ const whole = z.int().optional();
 
 const maxFailures = maxFailuresSchema();
 
-const place = () => ({
+const commonFields = () => ({
   ...{ name: z.string().optional(), dependsOn: z.array(z.string()).min(1).optional() },
   ...{ onFailure: z.literal('Fail'), link: z.array(element), linkError: z.array(element) },
 });
@@ -67,11 +67,11 @@ const taskFields = {
 
 const element: z.ZodType = z.lazy(() =>
   z.discriminatedUnion('kind', [
-    z.strictObject({ ...place(), ...taskFields }),
-    z.strictObject({ ...place(), kind: z.enum(['Chain', 'Group']), members: z.array(element), maxFailures }),
-    z.strictObject({ ...place(), kind: z.literal('Chord'), header: z.array(element), body: element, maxFailures }),
+    z.strictObject({ ...commonFields(), ...taskFields }),
+    z.strictObject({ ...commonFields(), kind: z.enum(['Chain', 'Group']), members: z.array(element), maxFailures }),
+    z.strictObject({ ...commonFields(), kind: z.literal('Chord'), header: z.array(element), body: element, maxFailures }),
     z.strictObject({
-      ...place(),
+      ...commonFields(),
       kind: z.literal('Map'),
       each: element,
       over: z.discriminatedUnion('from', [
@@ -91,6 +91,6 @@ const none = z.array(z.never());
 export const storedCanvasSchema = z.strictObject({
   format: z.int().min(1),
   root: element,
-  finally: z.array(z.strictObject({ ...place(), ...taskFields, link: none, linkError: none })).optional(),
+  finally: z.array(z.strictObject({ ...commonFields(), ...taskFields, link: none, linkError: none })).optional(),
   sent: z.strictObject({ id, ...origin, headers, asCelery: z.literal(true).optional() }),
 });

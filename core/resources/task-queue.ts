@@ -149,7 +149,7 @@ const rate = () => z.string().max(20);
 const overAMinute =
   'per minute (5/m) or per second (12/s), over the last minute. It is updated with the other numbers, and otherwise once a minute. It is absent in the same cases as oldestSince.';
 
-export const mostFormerPlaces = 8;
+export const maxFormerLocations = 8;
 
 export const taskQueueStatusSchema = z
   .strictObject({
@@ -174,7 +174,7 @@ export const taskQueueStatusSchema = z
           })
           .describe('A place that the queue had.'),
       )
-      .max(mostFormerPlaces)
+      .max(maxFormerLocations)
       .exactOptional()
       .describe(
         'Where the queue was before connection or queueName changed. No pool serves these places. An empty place is listed for an hour after the change.',

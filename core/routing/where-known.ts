@@ -2,7 +2,7 @@
 // a rolling update, or whether none does.
 
 /** Whether any worker may know a task that some workers of its queue have rejected as unregistered. */
-export type TaskPlace =
+export type TaskAvailability =
   /** `Elsewhere`: workers with other tasks serve the queue, or soon will. */
   'Elsewhere' | 'Nowhere';
 
@@ -22,7 +22,7 @@ const appliedWithinMs = 2_000;
  * the same image have the same tasks. Within one pool, two templates with the same image may differ, because the
  * image's tag may have moved.
  */
-export function whereKnown(crews: readonly Crew[], askedForMs: number): TaskPlace | undefined {
+export function whereKnown(crews: readonly Crew[], askedForMs: number): TaskAvailability | undefined {
   if (crews.some((crew) => mayKnow(crew, crews))) return 'Elsewhere';
   return askedForMs < appliedWithinMs ? undefined : 'Nowhere';
 }

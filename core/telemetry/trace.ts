@@ -112,8 +112,8 @@ export function runSpanId(run48: string, round: number): string {
  */
 export function taskSpanId(id: TaskId): string {
   const { run48 = '0', round = 0 } = decodeTaskId(id) ?? {};
-  const place = BigInt(`0x${id.slice(19).replace('-', '')}`);
-  return (place ^ (BigInt(`0x${run48}`) << 16n) ^ (BigInt(round) << 52n)).toString(16).padStart(16, '0');
+  const lowBits = BigInt(`0x${id.slice(19).replace('-', '')}`);
+  return (lowBits ^ (BigInt(`0x${run48}`) << 16n) ^ (BigInt(round) << 52n)).toString(16).padStart(16, '0');
 }
 
 /** Whether a trace is sampled at this ratio. Uses the end of the id, which is random in a UUID. */

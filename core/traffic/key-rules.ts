@@ -51,7 +51,7 @@ export const keyPathShape: RegExp = new RegExp(
 
 /** Parses a text that matches `keyPathShape`. A negative index counts from the end. */
 export function parseKeyPath(text: string): KeyPath {
-  return [...text.matchAll(/\[(-?\d+)\]|[^.[\]]+/g)].map(([name, place]) => (place === undefined ? name : +place));
+  return [...text.matchAll(/\[(-?\d+)\]|[^.[\]]+/g)].map(([name, index]) => (index === undefined ? name : +index));
 }
 
 /**

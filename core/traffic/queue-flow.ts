@@ -161,11 +161,11 @@ function withPoint(points: readonly Point[], point: Point): readonly Point[] {
 
 /** The index of the point whose removal loses least: the one whose neighbours are closest in time. */
 function densest(points: readonly Point[]): number {
-  let [place, shortestMs] = [1, Infinity];
+  let [index, shortestMs] = [1, Infinity];
   // The last minute stays exact.
   for (let at = 1; at < points.length / 2; at += 1) {
     const gapMs = (points[at + 1]?.atMs ?? Infinity) - (points[at - 1]?.atMs ?? 0);
-    if (gapMs < shortestMs) [place, shortestMs] = [at, gapMs];
+    if (gapMs < shortestMs) [index, shortestMs] = [at, gapMs];
   }
-  return place;
+  return index;
 }

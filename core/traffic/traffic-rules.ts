@@ -48,11 +48,11 @@ export function startsWithin(
   withinMs = 0,
 ): number {
   if (rules.isPaused === true) return 0;
-  const places = Math.max(0, (rules.maxInFlight ?? Infinity) - inFlight);
+  const permits = Math.max(0, (rules.maxInFlight ?? Infinity) - inFlight);
   const { everyMs = 0 } = rules;
-  if (everyMs === 0) return places;
+  if (everyMs === 0) return permits;
   const firstAtMs = Math.max(nextAtMs, nowMs - (burstOf(everyMs) - 1) * everyMs);
-  return Math.min(places, Math.max(0, Math.floor((nowMs + withinMs - firstAtMs) / everyMs) + 1));
+  return Math.min(permits, Math.max(0, Math.floor((nowMs + withinMs - firstAtMs) / everyMs) + 1));
 }
 
 /** When the next task may start, after `count` have started now. */

@@ -64,9 +64,9 @@ export function samplesIn({ page, seen, entries }: StoredPage): ReadonlyMap<numb
   const samples = new Map<number, Sample>();
   let text = '';
   for (const word of wordsOf(seen)) {
-    const place = Number.parseInt(word, 10);
-    text = changes.get(String(place)) ?? (word.endsWith('!') ? '' : text);
-    if (text !== '' && place >= 0) samples.set(page * pageMinutes + place, text.split(',').map(numberOf));
+    const offset = Number.parseInt(word, 10);
+    text = changes.get(String(offset)) ?? (word.endsWith('!') ? '' : text);
+    if (text !== '' && offset >= 0) samples.set(page * pageMinutes + offset, text.split(',').map(numberOf));
   }
   return samples;
 }

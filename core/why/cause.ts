@@ -1,11 +1,11 @@
 // Diagnoses why the tasks that wait in a TaskQueue do not start: a broken connection, a pause, a limit, or pools that
 // are missing, broken or full. `kubectl arpeggio why`, the dashboard and the status of a Workflow all use this one
 // diagnosis.
-import { inFlightLimit, placesOfEarlyTasks, rateLimit } from './queue-limits.ts';
+import { inFlightLimit, etaPermitsCause, rateLimit } from './queue-limits.ts';
 import { canvasBound } from './canvas-bound.ts';
 import { appendCommand, pluginCommand } from './commands.ts';
 import { keyHold } from './key-waits.ts';
-import { placeOf, poolsByQueue, queuesByPlace } from './look-up.ts';
+import { queueLocationOf, poolsByQueue, queuesByLocation } from './look-up.ts';
 import { faultCause, poolStop, poolStops } from './pool-stop.ts';
 import { fullPool, hasRoom, slotsText, startingPods } from './pool-room.ts';
 import { connectionTrouble, valueStoreTrouble } from './queue-trouble.ts';
@@ -53,7 +53,7 @@ export function faultsBehind(queue: QueueSeen, around: Surroundings): readonly C
 
 /** Returns the TaskQueues that refer to the same queue in the broker. */
 function namesakesOf(queue: QueueSeen, { queues = [] }: Surroundings): readonly QueueSeen[] {
-  return [queue, ...queuesByPlace(queues, [placeOf(queue)])];
+  return [queue, ...queuesByLocation(queues, [queueLocationOf(queue)])];
 }
 
 function poolsServing(queue: QueueSeen, around: Surroundings): readonly PoolSeen[] | undefined {
@@ -122,7 +122,7 @@ function inSpiteOfRoom(queue: QueueSeen, pool: PoolSeen): Cause {
   const room = `WorkerPool ${pool.metadata.name} has ${slotsText(pool)}`;
   return (
     keyHold(queue, true) ??
-    placesOfEarlyTasks(queue) ??
+    etaPermitsCause(queue) ??
     (rateOut === '0/m' ? unknown(room) : { cause: 'Backlog', sentence: `workers take ${rateOut}, and ${room}` })
   );
 }

@@ -3,10 +3,10 @@
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { counted } from './why.ts';
 
-type FormerPlace = NonNullable<NonNullable<TaskQueue['status']>['movedFrom']>[number];
+type FormerLocation = NonNullable<NonNullable<TaskQueue['status']>['movedFrom']>[number];
 
 /** Says how many tasks wait in the queue's former location, and how to get them run. */
-export function leftBehindText({ connection, queueName, waiting = 0 }: FormerPlace): string {
+export function leftBehindText({ connection, queueName, waiting = 0 }: FormerLocation): string {
   const wait = `${counted(waiting, 'task')} ${waiting === 1 ? 'waits' : 'wait'}`;
   return `${wait} in ${queueName} of connection ${connection}, where the queue was before and no pool serves it: set spec.connection to ${connection} and spec.queueName to ${queueName} again until they have run`;
 }

@@ -25,11 +25,11 @@ function lookUpBy<Item>(keysOf: (item: Item) => readonly string[]) {
 }
 
 /** Returns a key that is equal for TaskQueues that refer to the same queue in the broker. */
-export function placeOf({ metadata, spec }: QueueSeen): string {
+export function queueLocationOf({ metadata, spec }: QueueSeen): string {
   return `${spec.connection} ${spec.queueName ?? metadata.name}`;
 }
 
 export const queuesByName = lookUpBy<QueueSeen>(({ metadata }) => [metadata.name]);
-export const queuesByPlace = lookUpBy<QueueSeen>((queue) => [placeOf(queue)]);
+export const queuesByLocation = lookUpBy<QueueSeen>((queue) => [queueLocationOf(queue)]);
 export const runsByName = lookUpBy<RunSeen>(({ metadata }) => [metadata.name]);
 export const poolsByQueue = lookUpBy<PoolSeen>(({ spec }) => spec.queues);

@@ -21,7 +21,7 @@ export function inFlightLimit({ metadata, spec: { maxInFlight }, status }: Queue
  * Returns the cause if tasks wait although a slot is free, and messages may be waiting for their eta in workers. Those
  * messages hold a permit under `maxInFlight`, but the status does not count them as in flight.
  */
-export function placesOfEarlyTasks({ metadata, spec: { maxInFlight, etaWaitsIn } }: QueueSeen): Cause | undefined {
+export function etaPermitsCause({ metadata, spec: { maxInFlight, etaWaitsIn } }: QueueSeen): Cause | undefined {
   if (maxInFlight === undefined || etaWaitsIn !== 'Worker') return undefined;
   const early = 'with etaWaitsIn: Worker, tasks that wait for a countdown or a retry count as well';
   // Workers keep the messages that they already have, so the limit must be raised as well.

@@ -45,12 +45,12 @@ export function valueStoreTrouble(queue: QueueSeen): Cause | undefined {
 
 /** Returns the cause if tasks wait in a former location of the queue. */
 export function leftBehind({ metadata, status }: QueueSeen): Cause | undefined {
-  const place = status?.movedFrom?.find(({ waiting = 0 }) => waiting > 0);
-  if (place === undefined) return undefined;
+  const location = status?.movedFrom?.find(({ waiting = 0 }) => waiting > 0);
+  if (location === undefined) return undefined;
   return {
     cause: 'TasksLeftBehind',
-    sentence: `TaskQueue ${metadata.name} has moved: ${leftBehindText(place)}`,
-    command: patchCommand('taskqueues', metadata, { connection: place.connection, queueName: place.queueName }),
+    sentence: `TaskQueue ${metadata.name} has moved: ${leftBehindText(location)}`,
+    command: patchCommand('taskqueues', metadata, { connection: location.connection, queueName: location.queueName }),
   };
 }
 

@@ -1,6 +1,6 @@
 // Implements `kubectl arpeggio why` for a task that waits in a queue: gives its position, and explains why the queue is
 // not faster or why the task's key blocks it.
-import { placeText } from '../queue-contents/waiting/waiting-words.ts';
+import { positionText } from '../queue-contents/waiting/waiting-words.ts';
 import type { QueuedTaskFields } from '../resources/queue-contents/queued-task.ts';
 import { holdOf, wayOutFor } from './key-waits.ts';
 import { queuesByName } from './look-up.ts';
@@ -11,7 +11,7 @@ import { holdsUp, type Surroundings, type Why } from './why.ts';
 
 /** Also handles a task in a stray queue. */
 export function whyWaitingTask(task: QueuedTaskFields, around: Surroundings, namespace: string): Why {
-  const place = `${task.task} ${task.taskId} ${placeText(task)}`;
+  const place = `${task.task} ${task.taskId} ${positionText(task)}`;
   if (task.stray !== undefined) {
     const stray = whyStray(task.queue, task.stray, namespace);
     return { ...stray, sentence: `${place}; ${stray.sentence}` };

@@ -2,8 +2,8 @@
 // subscribes to the cluster's changes and renders the page for the current route.
 import { useEffect, type ReactNode } from 'react';
 import type { Session } from '../messages.ts';
-import type { PageName, Place, PlaceOf } from './address/routes.ts';
-import { usePlace } from './address/use-place.ts';
+import type { PageName, Route, RouteOf } from './address/routes.ts';
+import { useRoute } from './address/use-place.ts';
 import { WithDefinitions } from './connection/definitions.tsx';
 import { followCluster } from './connection/live.ts';
 import { SessionContext } from './connection/session.ts';
@@ -61,14 +61,14 @@ export function App() {
 }
 
 function SignedIn({ session }: { readonly session: Session }) {
-  const place = usePlace();
+  const route = useRoute();
   const namespace = useCell(chosenNamespace);
   useEffect(() => followCluster(namespace), [namespace]);
   return (
     <SessionContext value={session}>
       <WithDefinitions>
-        <Shell session={session} place={place} namespace={namespace} choose={chosenNamespace.set}>
-          {session.namespaces.length === 0 ? <NothingToSee /> : <Page key={place.page} place={place} />}
+        <Shell session={session} place={route} namespace={namespace} choose={chosenNamespace.set}>
+          {session.namespaces.length === 0 ? <NothingToSee /> : <Page key={route.page} place={route} />}
         </Shell>
       </WithDefinitions>
     </SessionContext>
@@ -85,7 +85,7 @@ function NothingToSee() {
 }
 
 /** The component for each route. */
-const pages: { readonly [Name in PageName]: (props: { readonly place: PlaceOf<Name> }) => ReactNode } = {
+const pages: { readonly [Name in PageName]: (props: { readonly place: RouteOf<Name> }) => ReactNode } = {
   overview: OverviewPage,
   workflows: WorkflowsPage,
   workflow: WorkflowPage,
@@ -109,7 +109,7 @@ const pages: { readonly [Name in PageName]: (props: { readonly place: PlaceOf<Na
   schedules: SchedulesPage,
 };
 
-function Page({ place }: { readonly place: Place }) {
-  const Shown = pages[place.page] as (props: { readonly place: Place }) => ReactNode;
+function Page({ place }: { readonly place: Route }) {
+  const Shown = pages[place.page] as (props: { readonly place: Route }) => ReactNode;
   return <Shown place={place} />;
 }

@@ -2,7 +2,7 @@
 // and mounts the React app.
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { placeOf } from './address/routes.ts';
+import { parseRoute } from './address/routes.ts';
 import { App } from './app.tsx';
 import { chosenNamespace } from './connection/namespace.ts';
 import { takeTokenFromAddress } from './connection/token.ts';
@@ -11,10 +11,10 @@ import './style/page.css';
 
 takeTokenFromAddress();
 showTheme();
-chosenNamespace.set(placeOf(location.hash).query['namespace'] ?? '');
-const place = document.getElementById('page');
-if (place === null) throw new Error('index.html has no element with the id page');
-createRoot(place).render(
+chosenNamespace.set(parseRoute(location.hash).query['namespace'] ?? '');
+const container = document.getElementById('page');
+if (container === null) throw new Error('index.html has no element with the id page');
+createRoot(container).render(
   <StrictMode>
     <App />
   </StrictMode>,

@@ -15,7 +15,7 @@ import type { DashboardConfig } from './config.ts';
 import { readPageFiles } from './serving/page-files.ts';
 import { respond } from './serving/respond.ts';
 import type { ServerParts } from './serving/routes.ts';
-import { StreamPlaces } from './serving/stream-places.ts';
+import { StreamLimiter } from './serving/stream-places.ts';
 
 export interface DashboardOptions {
   readonly kubeConfig: CredentialSource;
@@ -49,7 +49,7 @@ export async function startDashboard(options: DashboardOptions): Promise<Running
     files: readPageFiles(pageFolder),
     signIn: new SignIn({ client, nowMs }),
     rights: new Rights({ client, nowMs }),
-    places: new StreamPlaces(),
+    streamLimiter: new StreamLimiter(),
     timers: processTimers,
     ...{ rows, forwarder, watchNamespaces, version },
   };

@@ -4,7 +4,7 @@
 import type { Redis } from 'ioredis';
 import { keptMs, noteLimits, type AttemptNote } from '#core/attempts/attempt-note.ts';
 import type { NoteBatch } from '#core/attempts/note-batch.ts';
-import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { reserveLua } from '../brokers/lua-scripts.ts';
 import { redisScript } from '../redis/redis-script.ts';
@@ -65,7 +65,7 @@ export class AttemptRecord {
   }
 
   async write({ batch, latest }: NoteWrite): Promise<void> {
-    const start = resultPlaces(this.#prefix)[0] + resultKeyPrefix;
+    const start = resultKeyPrefixesOf(this.#prefix)[0] + resultKeyPrefix;
     const keys = [
       this.#prefix + recordKey,
       this.#prefix + recordBytesKey,

@@ -13,7 +13,7 @@ import { jsonIn } from '#core/base/json-fields.ts';
 import { answered } from '../brokers/redis/answered.ts';
 import { KeptCosts } from '../cost/kept-costs.ts';
 
-export interface KeptPlace {
+export interface AttemptStatsLocation {
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`. */
   readonly prefix: string;
@@ -43,7 +43,7 @@ export class KeptAttempts {
   readonly #client: Redis;
   readonly #start: string;
 
-  constructor({ client, prefix, namespaceUid }: KeptPlace) {
+  constructor({ client, prefix, namespaceUid }: AttemptStatsLocation) {
     this.costs = new KeptCosts({ client, prefix, namespaceUid });
     this.#client = client;
     this.#start = `${prefix}arp:tasks:${namespaceUid}:`;
@@ -108,10 +108,10 @@ export class KeptAttempts {
     const fields = wanted ?? (await answered(this.#client.hkeys(key)));
     const values = new Map<string, Value>();
     for (const part of chunksOf(fields, fieldsAtOnce)) {
-      for (const [place, text] of (await answered(this.#client.hmget(key, ...part))).entries()) {
+      for (const [index, text] of (await answered(this.#client.hmget(key, ...part))).entries()) {
         const value = text === null ? null : jsonIn(text);
         if (typeof value === 'object' && value !== null && needed in value)
-          values.set(part[place] ?? '', value as Value);
+          values.set(part[index] ?? '', value as Value);
       }
     }
     return values;

@@ -250,7 +250,7 @@ export class BrokerKeys {
   }
 
   /** The operator's replies to `unknownTasks`, which say where each task is registered, by `[queue, task]`. */
-  get taskPlaces(): string {
+  get taskLocations(): string {
     return `${this.#prefix}arp:places`;
   }
 

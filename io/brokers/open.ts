@@ -12,7 +12,7 @@ export interface OpenBroker {
   /** Identifies the server that has the queues. For a Redis it is the `run_id`, whatever the database. */
   readonly brokerRunId: string;
   /** Equal for two brokers exactly when their workers read the same rules (`setRules`). */
-  readonly rulesPlace: string;
+  readonly rulesLocation: string;
 }
 
 /**
@@ -30,13 +30,13 @@ export async function openOperatorBroker(
 ): Promise<Result<OpenBroker, ServerFailure>> {
   const { client, db, prefix, runId } = redis;
   const books = operatorBrokerOnRedis(redis);
-  const rulesPlace = `${runId}/${db}/${prefix}`;
-  if (address === undefined) return ok({ broker: books, brokerRunId: runId, rulesPlace });
+  const rulesLocation = `${runId}/${db}/${prefix}`;
+  if (address === undefined) return ok({ broker: books, brokerRunId: runId, rulesLocation });
   const opened = await openRabbitOperatorBroker({ address, management, ca }, { books, client, prefix, resultPrefix });
   if (!opened.ok) return opened;
   return ok({
     broker: opened.value,
     brokerRunId: `amqp://${address.host}:${address.port}/${address.vhost}`,
-    rulesPlace,
+    rulesLocation,
   });
 }

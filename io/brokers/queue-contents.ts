@@ -3,7 +3,7 @@
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import type { KeyCounts } from '#core/queue-contents/waiting/busiest-keys.ts';
 import type { KeyCycle } from '#core/resources/queue-contents/parked.ts';
-import type { SearchOrder, SearchPlace, WaitingSearch } from './waiting-search.ts';
+import type { SearchOrder, SearchPosition, WaitingSearch } from './waiting-search.ts';
 
 /** The messages of one queue. Methods throw `BrokerUnavailable` and nothing else. */
 export interface QueueContents {
@@ -43,7 +43,7 @@ export interface RemovableEntry extends PlacedEntry {
  */
 export interface WaitingMessages {
   count(): Promise<number>;
-  search(order: SearchOrder, from?: SearchPlace): WaitingSearch;
+  search(order: SearchOrder, from?: SearchPosition): WaitingSearch;
   countScheduled(): Promise<number>;
   /** Returns the scheduled messages that are due first. */
   readScheduled(most: number): Promise<readonly ListEntry[]>;

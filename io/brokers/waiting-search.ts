@@ -16,7 +16,7 @@ export interface SearchOrder {
 }
 
 /** How far a search has come, as JSON. A later search can resume from there. */
-export interface SearchPlace {
+export interface SearchPosition {
   readonly stage: number;
   readonly done: readonly string[];
   readonly trails: readonly {
@@ -55,7 +55,7 @@ export interface WaitingSearch {
    * `BrokerUnavailable`.
    */
   next(room: number): Promise<SearchStep | undefined>;
-  readonly place: SearchPlace;
+  readonly place: SearchPosition;
   /** The task names of the messages seen so far, without scheduled ones. */
   readonly names: NameCounts;
 }

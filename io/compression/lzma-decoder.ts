@@ -23,9 +23,9 @@ class LengthDecoder {
   readonly #middle = evenOdds(16 << 3);
   readonly #high = evenOdds(256);
 
-  read(range: RangeDecoder, place: number): number {
-    if (range.bit(this.#choices, 0) === 0) return shortest + range.number(this.#low, 3, place << 3);
-    if (range.bit(this.#choices, 1) === 0) return shortest + 8 + range.number(this.#middle, 3, place << 3);
+  read(range: RangeDecoder, positionState: number): number {
+    if (range.bit(this.#choices, 0) === 0) return shortest + range.number(this.#low, 3, positionState << 3);
+    if (range.bit(this.#choices, 1) === 0) return shortest + 8 + range.number(this.#middle, 3, positionState << 3);
     return shortest + 16 + range.number(this.#high, 8);
   }
 }
@@ -94,16 +94,16 @@ export class LzmaDecoder {
     const mask = (1 << properties.place) - 1;
     this.#range.begin(from);
     while (this.#at < end) {
-      const place = (this.#at - this.#dictionaryStart) & mask;
-      if (this.#range.bit(model.isCopy, (model.state << 4) + place) === 0) this.#literal(model, properties);
-      else this.#copy(model, this.#lengthOf(model, place), end);
+      const positionState = (this.#at - this.#dictionaryStart) & mask;
+      if (this.#range.bit(model.isCopy, (model.state << 4) + positionState) === 0) this.#literal(model, properties);
+      else this.#copy(model, this.#lengthOf(model, positionState), end);
     }
   }
 
   #literal(model: Model, { literalContext, literalPlace }: LzmaProperties): void {
-    const place = (this.#at - this.#dictionaryStart) & ((1 << literalPlace) - 1);
+    const positionState = (this.#at - this.#dictionaryStart) & ((1 << literalPlace) - 1);
     const before = this.#at === this.#dictionaryStart ? 0 : (this.#output[this.#at - 1] as number);
-    const from = literalOdds * ((place << literalContext) + (before >> (8 - literalContext)));
+    const from = literalOdds * ((positionState << literalContext) + (before >> (8 - literalContext)));
     const byte = model.state < 7 ? this.#range.number(model.literals, 8, from) : this.#unlike(model, from);
     this.#output[this.#at] = byte;
     this.#at += 1;
@@ -126,24 +126,24 @@ export class LzmaDecoder {
   }
 
   /** Decodes the length of a match, and puts its distance first in `model.distances`. */
-  #lengthOf(model: Model, place: number): number {
+  #lengthOf(model: Model, positionState: number): number {
     const range = this.#range;
     const wasLiteral = model.state < 7;
     if (range.bit(model.isRepeat, model.state) === 0) {
-      const length = model.lengths.read(range, place);
+      const length = model.lengths.read(range, positionState);
       model.state = wasLiteral ? 7 : 10;
       const [first, second, third] = model.distances;
       model.distances = [this.#distanceOf(model, length), first, second, third];
       return length;
     }
     if (range.bit(model.isOlder, model.state) === 0) {
-      if (range.bit(model.isLong, (model.state << 4) + place) === 0) {
+      if (range.bit(model.isLong, (model.state << 4) + positionState) === 0) {
         model.state = wasLiteral ? 9 : 11;
         return 1;
       }
     } else model.distances = this.#older(model);
     model.state = wasLiteral ? 8 : 11;
-    return model.repeatedLengths.read(range, place);
+    return model.repeatedLengths.read(range, positionState);
   }
 
   /** Moves one of the older distances to the front. */

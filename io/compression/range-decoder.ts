@@ -68,10 +68,10 @@ export class RangeDecoder {
   reversedNumber(odds: Odds, bits: number, from = 0): number {
     let node = 1;
     let value = 0;
-    for (let place = 0; place < bits; place += 1) {
+    for (let bitIndex = 0; bitIndex < bits; bitIndex += 1) {
       const bit = this.bit(odds, from + node);
       node = (node << 1) | bit;
-      value |= bit << place;
+      value |= bit << bitIndex;
     }
     return value;
   }

@@ -7,7 +7,7 @@ import { isAccount, type PodAccount } from '#core/cost/pod-account.ts';
 import { unpackRunCost, type RunCost } from '#core/cost/run-cost.ts';
 import { answered } from '../brokers/redis/answered.ts';
 
-interface CostsPlace {
+interface CostStoreLocation {
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`. */
   readonly prefix: string;
@@ -22,7 +22,7 @@ export class KeptCosts {
   readonly #client: Redis;
   readonly #start: string;
 
-  constructor({ client, prefix, namespaceUid }: CostsPlace) {
+  constructor({ client, prefix, namespaceUid }: CostStoreLocation) {
     this.#client = client;
     this.#start = `${prefix}arp:cost:${namespaceUid}:`;
   }

@@ -11,8 +11,8 @@ export const callsOfOneNamespace = 8;
 export class CallTurns {
   readonly #turns: NamespaceTurns<() => void>;
 
-  constructor(places: number) {
-    this.#turns = new NamespaceTurns(places, callsOfOneNamespace);
+  constructor(concurrency: number) {
+    this.#turns = new NamespaceTurns(concurrency, callsOfOneNamespace);
   }
 
   /** Makes the call once it gets a permit. Paths without a namespace count as one namespace. */

@@ -1,7 +1,7 @@
 // The HTTP connection pools of a Kubernetes client: one each for ordinary calls, watches and Lease renewals, so that
 // none of them waits behind another.
 import type { Agent, Dispatcher } from 'undici';
-import { sparePlaces } from '#core/base/namespace-turns.ts';
+import { sparePermits } from '#core/base/namespace-turns.ts';
 import { dispatcherFor } from './connector.ts';
 import type { Route } from './credentials.ts';
 
@@ -18,7 +18,7 @@ export type Lane = 'calls' | 'watches' | 'lease';
 const callConnections = 32;
 
 /** The remaining connections are reserved for namespaces that have no call in progress. */
-export const sharedCalls = callConnections - sparePlaces;
+export const sharedCalls = callConnections - sparePermits;
 
 /** The kept-alive connections of one client. Each opens when it is first needed, with one TLS handshake. */
 export class Lanes {

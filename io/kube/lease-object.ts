@@ -18,7 +18,7 @@ export interface LeaseObject extends KubeObject {
   readonly spec?: LeaseSpec;
 }
 
-export interface LeasePlace {
+export interface LeaseLocation {
   readonly client: KubeClient;
   readonly name: ObjectName;
 }
@@ -30,7 +30,7 @@ export interface LeasePlace {
 export const MOST_SILENCE_A_LOOK_MS = 500;
 
 /** Undefined if the Lease does not exist. Throws `KubeError`. */
-export async function readLease({ client, name }: LeasePlace): Promise<LeaseObject | undefined> {
+export async function readLease({ client, name }: LeaseLocation): Promise<LeaseObject | undefined> {
   try {
     const path = objectPath(resources.leases, name);
     return JSON.parse(await client.call({ method: 'GET', path, lane: 'lease' })) as LeaseObject;
@@ -44,7 +44,7 @@ export async function readLease({ client, name }: LeasePlace): Promise<LeaseObje
  * Replaces the version of the Lease that `metadata` names, or creates the Lease if it names none. Undefined on a
  * conflict, which means that somebody else wrote first. Throws `KubeError`.
  */
-export async function writeLease({ client, name }: LeasePlace, lease: LeaseObject): Promise<LeaseObject | undefined> {
+export async function writeLease({ client, name }: LeaseLocation, lease: LeaseObject): Promise<LeaseObject | undefined> {
   const body = stringifyJson({ apiVersion: apiVersionOf(resources.leases), kind: resources.leases.kind, ...lease });
   const request =
     lease.metadata.resourceVersion === undefined
@@ -59,7 +59,7 @@ export async function writeLease({ client, name }: LeasePlace, lease: LeaseObjec
 }
 
 /** Merge-patches the Lease, whatever its current version. Throws `KubeError`. */
-export async function patchLease({ client, name }: LeasePlace, patch: object, dryRun?: 'All'): Promise<LeaseObject> {
+export async function patchLease({ client, name }: LeaseLocation, patch: object, dryRun?: 'All'): Promise<LeaseObject> {
   const text = await client.call({
     ...{ method: 'PATCH', path: objectPath(resources.leases, name), query: { dryRun }, lane: 'lease' },
     ...{ contentType: 'application/merge-patch+json', body: stringifyJson(patch) },
@@ -68,9 +68,9 @@ export async function patchLease({ client, name }: LeasePlace, patch: object, dr
 }
 
 /** Whether RBAC allows `patchLease`, tested with a dry run. Throws `KubeError` if that cannot be determined. */
-export async function mayPatchLease(place: LeasePlace): Promise<boolean> {
+export async function mayPatchLease(location: LeaseLocation): Promise<boolean> {
   try {
-    await patchLease(place, {}, 'All');
+    await patchLease(location, {}, 'All');
     return true;
   } catch (error) {
     if (isKubeError(error, 'NotFound') || isKubeError(error, 'Forbidden')) return isKubeError(error, 'NotFound');

@@ -3,10 +3,10 @@
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '../process-timers.ts';
 import { MOST_SILENCE_A_LOOK_MS, readLease, writeLease } from './lease-object.ts';
-import type { LeaseObject, LeasePlace, LeaseSpec } from './lease-object.ts';
+import type { LeaseObject, LeaseLocation, LeaseSpec } from './lease-object.ts';
 import { microTime } from './micro-time.ts';
 
-export interface LeaseOptions extends LeasePlace {
+export interface LeaseOptions extends LeaseLocation {
   /** `<pod>_<unique>`. A new process in the same pod recognizes the Lease of its predecessor, which must be dead. */
   readonly identity: string;
   /**

@@ -22,7 +22,7 @@ export function claimUseKey(prefix: string): string {
 }
 
 /** A database and prefix of a server. */
-export interface ClaimedPlace {
+export interface ClaimedLocation {
   readonly redis: Redis;
   readonly prefix: string;
 }
@@ -70,17 +70,17 @@ export async function claimDatabase(redis: Redis, prefix: string, namespace: str
   return String(holder);
 }
 
-export async function reportClaim({ redis, prefix }: ClaimedPlace, { namespace, uid }: Claimant): Promise<void> {
+export async function reportClaim({ redis, prefix }: ClaimedLocation, { namespace, uid }: Claimant): Promise<void> {
   await report.run(redis, [claimKey(prefix), claimUseKey(prefix)], [namespace, uid]);
 }
 
 /** The UID of the namespace whose claim seems abandoned. Undefined if the location is in use. */
-export async function abandonedBy({ redis, prefix }: ClaimedPlace): Promise<string | undefined> {
+export async function abandonedBy({ redis, prefix }: ClaimedLocation): Promise<string | undefined> {
   const uid = (await findAbandoned.run(redis, [claimUseKey(prefix)], [ABANDONED_SECONDS])) as string | null;
   return uid === null || uid === '' ? undefined : uid;
 }
 
 /** Releases the claim of a namespace, if it still holds it. */
-export async function endClaim({ redis, prefix }: ClaimedPlace, namespace: string): Promise<void> {
+export async function endClaim({ redis, prefix }: ClaimedLocation, namespace: string): Promise<void> {
   await end.run(redis, [claimKey(prefix), claimUseKey(prefix)], [namespace]);
 }

@@ -13,7 +13,7 @@ const ANSWER_WITHIN_MS = 2_000;
 const OTHERS_WITHIN_MS = 200;
 const MOST_REPLY_BYTES = 1024 * 1024;
 
-export interface MasterPlace {
+export interface MasterAddress {
   readonly host: string;
   readonly port: number;
   /** The config epoch of the failover that made this server the master. It only grows. */
@@ -32,7 +32,7 @@ type Watched = ReadonlyMap<string, string>;
  * Queries all Sentinels concurrently. They may disagree after a network partition; the one that knows the latest
  * failover is right. Rejects with `NoMaster`, after about four seconds at the latest.
  */
-export async function findMaster(sentinels: Sentinels, options: AskOptions): Promise<MasterPlace> {
+export async function findMaster(sentinels: Sentinels, options: AskOptions): Promise<MasterAddress> {
   const watched: Watched[] = [];
   const failures: RedisFailure[] = [];
   await new Promise<void>((resolve) => {
@@ -52,16 +52,16 @@ export async function findMaster(sentinels: Sentinels, options: AskOptions): Pro
   return chooseMaster(sentinels.master, watched, failures);
 }
 
-function chooseMaster(name: string, watched: readonly Watched[], failures: readonly RedisFailure[]): MasterPlace {
+function chooseMaster(name: string, watched: readonly Watched[], failures: readonly RedisFailure[]): MasterAddress {
   const epochOf = (each: Watched): number => Number(each.get('config-epoch') ?? 0);
   const found = watched.filter((each) => each.get('name') === name);
   const latest = Math.max(...found.map(epochOf));
   const current = found.filter((each) => epochOf(each) === latest);
   const master = current.find((each) => !/[so]_down/.test(each.get('flags') ?? '')) ?? current[0];
   if (master === undefined) throw unknownMaster(name, watched, failures);
-  const place = { host: (master.get('ip') ?? '').toLowerCase(), port: Number(master.get('port')), epoch: latest };
-  if (!/[so]_down/.test(master.get('flags') ?? '')) return place;
-  const message = `the Sentinels do not reach the master ${name} at ${place.host}:${place.port}, and choose another once most of them agree`;
+  const address = { host: (master.get('ip') ?? '').toLowerCase(), port: Number(master.get('port')), epoch: latest };
+  if (!/[so]_down/.test(master.get('flags') ?? '')) return address;
+  const message = `the Sentinels do not reach the master ${name} at ${address.host}:${address.port}, and choose another once most of them agree`;
   throw new NoMaster('Unreachable', message);
 }
 

@@ -5,7 +5,7 @@ import { connect as connectTls } from 'node:tls';
 import { AbstractConnector, type RedisOptions } from 'ioredis';
 import { isAllowedHost, isNamedHost } from '#core/connection/allowed-hosts.ts';
 import type { Sentinels } from '#core/connection/sentinels.ts';
-import { findMaster, type MasterPlace } from './find-master.ts';
+import { findMaster, type MasterAddress } from './find-master.ts';
 import { guardedLookup, type Guard } from './guarded-connector.ts';
 import { NoMaster } from './redis-failure.ts';
 import { tlsSettings } from './tls-settings.ts';
@@ -31,7 +31,7 @@ const openSockets = new Set<OpenSocket>();
  * Registers a socket, and closes those to earlier masters. A client that only subscribes would not notice by itself
  * that its server hangs or was cut off.
  */
-function keepLatest(socket: Socket, { epoch }: MasterPlace, { hosts, master }: Sentinels): void {
+function keepLatest(socket: Socket, { epoch }: MasterAddress, { hosts, master }: Sentinels): void {
   const sentinels = JSON.stringify([master, hosts]);
   for (const each of openSockets) {
     if (each.sentinels === sentinels && each.epoch < epoch) {
@@ -92,7 +92,7 @@ export function sentinelConnector(optionsNow: () => SentinelConnectorOptions): N
   };
 }
 
-function open({ host, port }: MasterPlace, { tls, sentinels, ca, guard }: SentinelConnectorOptions): Socket {
+function open({ host, port }: MasterAddress, { tls, sentinels, ca, guard }: SentinelConnectorOptions): Socket {
   const { allowedHosts } = sentinels;
   const master = { host, port };
   if (allowedHosts !== undefined && !isAllowedHost(master, allowedHosts)) {

@@ -33,7 +33,7 @@ return 1
 `);
 
 /** The parts of a connection that locate its trends. */
-export interface TrendPlace {
+export interface TrendLocation {
   readonly results: Redis;
   readonly settings: { readonly resultKeyPrefix: string };
   readonly ref: { readonly namespace: string; readonly name: string };
@@ -46,7 +46,7 @@ export class TrendStore {
   /** The last minute that this store has certainly written. */
   #written: MinuteOfObjects | undefined;
 
-  constructor({ results, settings, ref }: TrendPlace) {
+  constructor({ results, settings, ref }: TrendLocation) {
     this.#client = results;
     this.#base = `${settings.resultKeyPrefix}arp:trend:${ref.namespace}:${ref.name}:`;
   }

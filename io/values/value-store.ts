@@ -2,7 +2,7 @@
 // It is implemented for S3, for a shared volume and in memory.
 
 /** Identifies one stored value. */
-export interface ValuePlace {
+export interface ValueLocation {
   /** The folder: the UID of the Workflow, or that of a cached task (`cacheFolderOf`). */
   readonly run: string;
   /** The SHA-256 of the content, in hexadecimal digits. */
@@ -28,15 +28,15 @@ export class ValueStoreFailure extends Error {
 export interface ValueStore {
   /** Identifies the store in references, without credentials and without a trailing slash: `s3://bucket/prefix`. */
   readonly url: string;
-  put(place: ValuePlace, content: Buffer): Promise<void>;
+  put(location: ValueLocation, content: Buffer): Promise<void>;
   /** Resolves to undefined if there is no such object. */
-  get(place: ValuePlace): Promise<Buffer | undefined>;
+  get(location: ValueLocation): Promise<Buffer | undefined>;
   /** Removes all objects of a run. Idempotent. */
   removeRun(run: string): Promise<void>;
 }
 
 /** The path of an object. The run is validated because it comes from a message, which any client can write. */
-export function pathOf({ run, digest }: ValuePlace): string {
+export function pathOf({ run, digest }: ValueLocation): string {
   if (isRunName(run)) return `${run}/${digest}`;
   throw new ValueStoreFailure('the message does not name the run of its task', { isRefusal: true });
 }

@@ -10,7 +10,7 @@ import { foldTurn, type TurnSurroundings } from '#io/attempts/fold-turn.ts';
 import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
 import { RecordTurns } from '#io/attempts/record-turns.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
-import { CostFolder, placesOf, type CostFolderDeps } from '../cost/cost-folder.ts';
+import { CostFolder, costScopesOf, type CostFolderDeps } from '../cost/cost-folder.ts';
 import { readNamespaceUid } from '../observed/namespace-uids.ts';
 import { MuteWorkers } from './mute-workers.ts';
 import type { ObservedAttempts } from './observed-attempts.ts';
@@ -67,12 +67,12 @@ export class AttemptFolder {
       const isFirst = this.#listeningSinceMs === undefined;
       if (isFirst) await this.#begin(users);
       const sweep = await this.#sweep(users);
-      const [places, nowMs] = [placesOf(users), this.#options.nowMs()];
-      const idle = this.#costs.idleIn(places, nowMs);
+      const [scopes, nowMs] = [costScopesOf(users), this.#options.nowMs()];
+      const idle = this.#costs.idleIn(scopes, nowMs);
       const isDue = isFirst || sweep.swept.length + sweep.noticed.length + idle.size > 0;
       if ((isDue || (await this.#turns.hasBatches())) && (await this.#fold(users, { ...sweep, idle, nowMs })))
         return true;
-      this.#costs.show(places, nowMs, async (namespace) => (await this.#keptOf(namespace, users)).costs);
+      this.#costs.show(scopes, nowMs, async (namespace) => (await this.#keptOf(namespace, users)).costs);
       return false;
     } catch (error) {
       const level = this.#hasWarned || this.#connection.results.status !== 'ready' ? 'debug' : 'warn';
@@ -85,7 +85,7 @@ export class AttemptFolder {
   async #begin(users: readonly OpenConnection[]): Promise<void> {
     const wasRead = await this.#turns.wasRead();
     this.#costs.begin(wasRead ? (await this.#turns.look()).progress?.readUntilMs : undefined, this.#options.nowMs());
-    for (const { namespace } of wasRead ? placesOf(users) : [])
+    for (const { namespace } of wasRead ? costScopesOf(users) : [])
       await this.#costs.recall(namespace, (await this.#keptOf(namespace, users)).costs);
     this.#listeningSinceMs = this.#options.nowMs();
     this.#deserted.clear();

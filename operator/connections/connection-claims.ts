@@ -22,24 +22,24 @@ export interface ClaimRules {
   readonly isGone: IsGonePredicate;
 }
 
-interface Place {
+interface RedisLocation {
   readonly redis: Redis;
   readonly address: RedisAddress;
   readonly prefix: string;
 }
 
 /** Claims a database and prefix for a namespace. Returns a failure if they belong to another namespace. */
-export async function claimPlace(
+export async function claimRedisLocation(
   namespace: string,
-  place: Place,
+  location: RedisLocation,
   rules: ClaimRules,
 ): Promise<ConnectionFailure | undefined> {
-  const { redis, address, prefix } = place;
+  const { redis, address, prefix } = location;
   let holder = await claimDatabase(redis, prefix, namespace);
   if (holder === namespace || rules.mayShare(holder, namespace)) return undefined;
-  const uid = await abandonedBy(place);
+  const uid = await abandonedBy(location);
   if (uid !== undefined && (await rules.isGone(holder, uid))) {
-    await endClaim(place, holder);
+    await endClaim(location, holder);
     holder = await claimDatabase(redis, prefix, namespace);
     if (holder === namespace) return undefined;
   }
@@ -50,21 +50,21 @@ export async function claimPlace(
 
 /** The databases and prefixes that an open connection has claimed. */
 export class ConnectionClaims {
-  readonly #places: readonly Pick<Place, 'redis' | 'prefix'>[];
+  readonly #locations: readonly Pick<RedisLocation, 'redis' | 'prefix'>[];
   readonly #claimant: Claimant;
 
-  constructor(places: readonly Pick<Place, 'redis' | 'prefix'>[], claimant: Claimant) {
-    this.#places = places;
+  constructor(locations: readonly Pick<RedisLocation, 'redis' | 'prefix'>[], claimant: Claimant) {
+    this.#locations = locations;
     this.#claimant = claimant;
   }
 
   /** Refreshes the claims. A claim that has not been refreshed for a day can be taken over. */
   async report(): Promise<void> {
-    for (const place of this.#places) await reportClaim(place, this.#claimant);
+    for (const location of this.#locations) await reportClaim(location, this.#claimant);
   }
 
   /** Releases the claims, so that other namespaces can use the databases and prefixes. */
   async end(): Promise<void> {
-    for (const place of this.#places) await endClaim(place, this.#claimant.namespace);
+    for (const location of this.#locations) await endClaim(location, this.#claimant.namespace);
   }
 }

@@ -88,7 +88,7 @@ export function connectionKeyOf({ namespace, name }: ConnectionRef): string {
 }
 
 /** Returns a key that is equal for connections whose results are in the same server, database and prefix. */
-export function resultsPlaceOf({ resultsRunId, results, settings }: OpenConnection): string {
+export function resultsLocationOf({ resultsRunId, results, settings }: OpenConnection): string {
   return JSON.stringify([resultsRunId, results.options.db, settings.resultKeyPrefix]);
 }
 

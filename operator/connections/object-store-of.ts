@@ -1,6 +1,6 @@
 // Creates the operator's S3 client for the object store that holds a connection's large values. The operator uses its
 // own cloud identity only for the locations that an administrator has listed in `identityPlaces`.
-import { isIdentityPlace } from '#core/connection/identity-places.ts';
+import { isAllowedIdentityLocation } from '#core/connection/identity-places.ts';
 import type { ObjectStoreAddress } from '#core/connection/value-address.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 import { TemporaryKeys, type Keys } from '#io/values/s3/temporary-keys.ts';
@@ -14,7 +14,7 @@ export function objectStoreOf(
   { identity, identityPlaces = [] }: Pick<Config, 'identity' | 'identityPlaces'>,
 ): S3ValueStore | undefined {
   if (address === undefined || 'claim' in address) return undefined;
-  const isAllowed = isIdentityPlace(address, ref.namespace, identityPlaces);
+  const isAllowed = isAllowedIdentityLocation(address, ref.namespace, identityPlaces);
   return new S3ValueStore({ address, ca, identity: isAllowed ? new TemporaryKeys(identity) : refusal(address) });
 }
 

@@ -11,7 +11,7 @@ import { probeServer, type RedisServer } from '#io/redis/probe-server.ts';
 import { describeRedisFailure } from '#io/redis/redis-failure.ts';
 import {
   ConnectionClaims,
-  claimPlace,
+  claimRedisLocation,
   type ClaimRules,
   type IsGonePredicate,
   type MaySharePredicate,
@@ -99,8 +99,8 @@ async function openResults(
   { broker, rules }: { broker: OpenSide; rules: ClaimRules },
 ): Promise<Result<OpenSide, ConnectionFailure>> {
   if (!isSameAddress(side.address, broker.address)) return openSide(ref, side, rules);
-  const place = { ...side, redis: broker.redis };
-  const taken = side.prefix === broker.prefix ? undefined : await claimPlace(ref.namespace, place, rules);
+  const location = { ...side, redis: broker.redis };
+  const taken = side.prefix === broker.prefix ? undefined : await claimRedisLocation(ref.namespace, location, rules);
   return taken === undefined ? ok({ ...broker, ...side }) : fail(taken);
 }
 
@@ -119,7 +119,7 @@ async function openSide(
       ...(side.ca === undefined ? {} : { ca: side.ca }),
     });
     const server = await probeServer(redis, side);
-    const taken = await claimPlace(ref.namespace, { ...side, redis }, rules);
+    const taken = await claimRedisLocation(ref.namespace, { ...side, redis }, rules);
     if (taken === undefined) return ok({ ...side, redis, server });
     redis.disconnect();
     return fail(taken);

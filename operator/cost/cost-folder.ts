@@ -7,7 +7,7 @@ import type { FoldedTurn } from '#io/attempts/fold-turn.ts';
 import type { CostSurroundings, FoldedCost } from '#io/cost/fold-cost.ts';
 import type { KeptCosts } from '#io/cost/kept-costs.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
-import { CostWriter, type CostPlace, type CostWriterDeps } from './cost-writer.ts';
+import { CostWriter, type CostScope, type CostWriterDeps } from './cost-writer.ts';
 import type { HeldPods } from './held-pods.ts';
 import type { PodTimes, TimedPod } from './pod-times.ts';
 
@@ -21,7 +21,7 @@ export interface CostFolderDeps extends CostWriterDeps {
 }
 
 /** Groups connections by namespace. `users` are the connections that share one attempt record. */
-export function placesOf(users: readonly OpenConnection[]): readonly CostPlace[] {
+export function costScopesOf(users: readonly OpenConnection[]): readonly CostScope[] {
   const byNamespace = Map.groupBy(users, ({ ref }) => ref.namespace);
   return [...byNamespace].map(([namespace, own]) => ({ namespace, connections: own.map(({ ref }) => ref.name) }));
 }
@@ -68,9 +68,9 @@ export class CostFolder {
   /**
    * Returns, by namespace, the pods whose idle time is due to be charged. The other namespaces cost no Redis command.
    */
-  idleIn(places: readonly CostPlace[], nowMs: number): ReadonlyMap<string, CostSurroundings['idle']> {
+  idleIn(scopes: readonly CostScope[], nowMs: number): ReadonlyMap<string, CostSurroundings['idle']> {
     const idle = new Map<string, CostSurroundings['idle']>();
-    for (const { namespace, connections } of places) {
+    for (const { namespace, connections } of scopes) {
       const { atMs, isActive } = this.#rounds.get(namespace) ?? { atMs: 0, isActive: this.#wasRead };
       const isAll = Math.abs(nowMs - atMs) >= costLimits.settleEveryMs;
       const pods = this.#dueIn(namespace, isAll).filter(({ connection }) => connections.includes(connection));
@@ -118,8 +118,8 @@ export class CostFolder {
    * Starts writing costs to status, without waiting for the API server. Call it when all events before `readAtMs` have
    * been charged.
    */
-  show(places: readonly CostPlace[], readAtMs: number, open: (namespace: string) => Promise<KeptCosts>): void {
-    for (const place of places) void this.#writer.write(place, readAtMs, () => open(place.namespace));
+  show(scopes: readonly CostScope[], readAtMs: number, open: (namespace: string) => Promise<KeptCosts>): void {
+    for (const scope of scopes) void this.#writer.write(scope, readAtMs, () => open(scope.namespace));
   }
 
   #dueIn(namespace: string, isAll: boolean): readonly TimedPod[] {

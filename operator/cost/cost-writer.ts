@@ -22,7 +22,7 @@ export interface CostWriterDeps {
 }
 
 /** A namespace, with those of its connections that share one attempt record. */
-export interface CostPlace {
+export interface CostScope {
   readonly namespace: string;
   readonly connections: readonly string[];
 }
@@ -45,7 +45,7 @@ export class CostWriter {
   }
 
   /** All events before `readAtMs` must have been charged. Never rejects. */
-  async write({ namespace, connections }: CostPlace, readAtMs: number, open: () => Promise<KeptCosts>): Promise<void> {
+  async write({ namespace, connections }: CostScope, readAtMs: number, open: () => Promise<KeptCosts>): Promise<void> {
     const { runCosts, log } = this.#deps;
     const unshown = this.#writing.has(namespace) ? undefined : runCosts.unshownIn(namespace);
     const left = unshown === undefined ? [] : takeDue(unshown, connections, readAtMs);

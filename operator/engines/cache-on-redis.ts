@@ -26,10 +26,10 @@ export function cacheOnRedis(connection: OpenConnection, config: CacheConfig = {
     store: cacheStoreOf(connection, config),
     bounds: config.cacheBounds,
     hasValue: async (url) => {
-      const place = { run: folderOf(url), digest: url.slice(-64) };
+      const location = { run: folderOf(url), digest: url.slice(-64) };
       // The connection may have switched to another store since the entry was written.
-      if (url !== `${connection.settings.values?.url ?? ''}/${place.run}/${place.digest}`) return false;
-      return objects === undefined || objects.has(place);
+      if (url !== `${connection.settings.values?.url ?? ''}/${location.run}/${location.digest}`) return false;
+      return objects === undefined || objects.has(location);
     },
   };
 }

@@ -17,7 +17,7 @@ import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type {
   addPastRuns,
   HistoryBounds,
-  HistoryPlace,
+  HistoryLocation,
   NewPastRun,
   readPastTimes,
 } from '#io/history/redis/redis-history.ts';
@@ -122,10 +122,10 @@ export class RunHistory {
     const [uid, { namespace, name }] = [runUidOf(workflow), workflow.metadata];
     if (bounds.maxRuns === 0) return 'Done';
     try {
-      const place = await this.#placeOf({ namespace, name: workflow.status?.home?.connection ?? '' });
+      const location = await this.#locationOf({ namespace, name: workflow.status?.home?.connection ?? '' });
       const { view, identity } = driver.run;
       const queueOf = reportOf(driver).queueOf ?? (() => undefined);
-      await this.#store(place, [{ workflow, status, view, identity, queueOf }]);
+      await this.#store(location, [{ workflow, status, view, identity, queueOf }]);
     } catch (error) {
       const sinceMs = this.#failingSinceMs.get(uid) ?? nowMs();
       this.#failingSinceMs.set(uid, sinceMs);
@@ -146,7 +146,7 @@ export class RunHistory {
     try {
       const ref = { namespace, name: first.status.home?.connection ?? '' };
       // A store uses the namespace's name as its UID if the operator may not read the namespace.
-      await this.#store(await this.#placeOf(ref, namespaceUid === namespace ? '' : namespaceUid), runs);
+      await this.#store(await this.#locationOf(ref, namespaceUid === namespace ? '' : namespaceUid), runs);
     } catch (error) {
       if (mayHelpToWait(error, 0)) throw error;
       this.#options.log.warn({ err: error, namespace, runs: runs.length }, 'runs end without a record in the history');
@@ -158,11 +158,11 @@ export class RunHistory {
     this.#failingSinceMs.delete(uid);
   }
 
-  async #store(place: HistoryPlace | undefined, runs: readonly EndedWorkflow[]): Promise<void> {
+  async #store(location: HistoryLocation | undefined, runs: readonly EndedWorkflow[]): Promise<void> {
     const { store, bounds, areCopied: isCopied } = this.#options;
-    if (place !== undefined)
+    if (location !== undefined)
       await store.add(
-        place,
+        location,
         runs.map((run) => ({ ...this.#recordOf(run), isCopied })),
         bounds,
       );
@@ -199,17 +199,17 @@ export class RunHistory {
   }
 
   async #read(ref: ConnectionRef, shape: string): Promise<readonly PastTimes[] | undefined> {
-    const place = await this.#placeOf(ref);
-    if (place === undefined) return undefined;
+    const location = await this.#locationOf(ref);
+    if (location === undefined) return undefined;
     const key = `${connectionKeyOf(ref)} ${shape}`;
     const reading =
-      this.#readings.get(key) ?? this.#options.store.times(place, shape).finally(() => this.#readings.delete(key));
+      this.#readings.get(key) ?? this.#options.store.times(location, shape).finally(() => this.#readings.delete(key));
     this.#readings.set(key, reading);
     return reading;
   }
 
   /** Undefined if the operator may not read the namespace. Throws if the connection is not open. */
-  async #placeOf(ref: ConnectionRef, knownUid?: string): Promise<HistoryPlace | undefined> {
+  async #locationOf(ref: ConnectionRef, knownUid?: string): Promise<HistoryLocation | undefined> {
     const state = this.#options.connections.get(ref);
     if (state.state !== 'Ready') throw new Error(`connection ${connectionKeyOf(ref)} is not open`);
     const { results: client, settings } = state.connection;

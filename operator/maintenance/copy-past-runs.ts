@@ -55,13 +55,13 @@ async function dropOld(postgres: Postgres, endedAtMs: number, term: AbortSignal)
 
 async function copyFrom(connection: OpenConnection, postgres: Postgres, term: AbortSignal): Promise<void> {
   const { results: client, settings, namespaceUid = '' } = connection;
-  const place = { client, prefix: settings.resultKeyPrefix, namespaceUid };
+  const location = { client, prefix: settings.resultKeyPrefix, namespaceUid };
   try {
     while (!term.aborted && namespaceUid !== '') {
-      const { names, runs } = await readUncopied(place, AT_ONCE);
+      const { names, runs } = await readUncopied(location, AT_ONCE);
       if (names.length === 0) return;
       await postgres.add(runs);
-      await forgetUncopied(place, names);
+      await forgetUncopied(location, names);
     }
   } catch (error) {
     // An unreachable Redis is already reported in the conditions of its TaskQueues.

@@ -52,7 +52,7 @@ export const findSilentWorkers: Job = (deps) => ({
       if (nowMs - watch.sinceMs < toldAfterMs || nowMs - watch.lookedAtMs < lookEveryMs) return;
       watch.lookedAtMs = nowMs;
       const message = 'could not find out about a silent worker; trying again';
-      void scope.attempt({ message, about: placeOf(pod) }, async () => {
+      void scope.attempt({ message, about: podLocationOf(pod) }, async () => {
         if (await examine(pod, watch, scope, deps)) show();
       });
     };
@@ -97,7 +97,7 @@ async function examine(
   { connection: { broker } }: JobScope,
   { timers, log, objectless }: JobDeps,
 ): Promise<boolean> {
-  const [{ uid = '', deletionTimestamp }, who, { sinceMs, sinceClockMs }] = [pod.metadata, placeOf(pod), watch];
+  const [{ uid = '', deletionTimestamp }, who, { sinceMs, sinceClockMs }] = [pod.metadata, podLocationOf(pod), watch];
   watch.lostSinceMs = isNodeLost(pod) ? (watch.lostSinceMs ?? timers.nowMs()) : undefined;
   const atMs = givenUpAtMs(watch);
   if (atMs !== undefined && atMs <= timers.nowMs()) {
@@ -132,6 +132,6 @@ function isAlike(before: SilentWorker | undefined, now: SilentWorker): boolean {
   return before?.givenUpAtMs === now.givenUpAtMs && before?.taskIds.join() === now.taskIds.join();
 }
 
-function placeOf({ metadata: { name, namespace = '' }, spec }: Pod) {
+function podLocationOf({ metadata: { name, namespace = '' }, spec }: Pod) {
   return { namespace, pod: name, node: spec?.nodeName ?? '' };
 }

@@ -2,7 +2,7 @@
 // them into counts, failure groups and costs.
 import { AttemptFolder } from '../attempts/attempt-folder.ts';
 import { ObservedAttempts } from '../attempts/observed-attempts.ts';
-import { resultsPlaceOf, type OpenConnection } from '../connections/connection-state.ts';
+import { resultsLocationOf, type OpenConnection } from '../connections/connection-state.ts';
 import type { Job } from './job.ts';
 
 /**
@@ -17,13 +17,13 @@ const everyMs = 1_000;
  */
 export const foldRecords: Job = (deps) => {
   const observed = new ObservedAttempts(deps.reflectors, deps.depths, deps.nowMs);
-  const usersByPlace = new Map<string, Set<OpenConnection>>();
+  const connectionsByLocation = new Map<string, Set<OpenConnection>>();
   return {
     close: observed.close,
     onConnection: ({ connection, hasEnded }) => {
-      const place = resultsPlaceOf(connection);
-      const users = usersByPlace.get(place) ?? new Set();
-      usersByPlace.set(place, users.add(connection));
+      const location = resultsLocationOf(connection);
+      const users = connectionsByLocation.get(location) ?? new Set();
+      connectionsByLocation.set(location, users.add(connection));
       let folder: AttemptFolder | undefined;
       const run = async (): Promise<void> => {
         const [oldest] = users;
@@ -33,7 +33,7 @@ export const foldRecords: Job = (deps) => {
       };
       const close = (): void => {
         users.delete(connection);
-        if (users.size === 0) usersByPlace.delete(place);
+        if (users.size === 0) connectionsByLocation.delete(location);
       };
       return { everyMs, run, close };
     },

@@ -1,14 +1,14 @@
 // Background job that saves the names of each connection's queues in a ConfigMap, so that the next leader can clean up
 // after a TaskQueue that was deleted while no operator ran. See `RememberedQueues`.
 import type { Job } from './job.ts';
-import { placeOf } from './remembered-queues.ts';
+import { queuesConfigMapName } from './remembered-queues.ts';
 
 const AFTER_FAILURE_MS = 10_000;
 
 /** Synchronizes the ConfigMap every second, and backs off after a failure. */
 export const rememberQueues: Job = (deps) => {
   const { remembered, share, config, log, term } = deps;
-  const message = `the names of queues could not be kept in ConfigMap ${placeOf(config).name}, so a TaskQueue that is deleted while no operator runs may leave scheduled or parked messages in Redis; trying again`;
+  const message = `the names of queues could not be kept in ConfigMap ${queuesConfigMapName(config).name}, so a TaskQueue that is deleted while no operator runs may leave scheduled or parked messages in Redis; trying again`;
   let hasWarned = false;
   const run = async (): Promise<number | undefined> => {
     try {

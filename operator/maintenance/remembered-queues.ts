@@ -70,7 +70,7 @@ export class RememberedQueues {
    * tries again.
    */
   async #agree(parts: RememberingParts, signal: AbortSignal): Promise<void> {
-    const known = await readObject<ConfigMap>(parts.client, resources.configMaps, placeOf(parts.config));
+    const known = await readObject<ConfigMap>(parts.client, resources.configMaps, queuesConfigMapName(parts.config));
     if (signal.aborted) return;
     const stored = Object.entries(known?.data ?? {});
     this.#load(stored, parts);
@@ -123,7 +123,7 @@ function isWatched(namespace: string, { watchNamespaces }: RememberingParts['con
   return watchNamespaces.length === 0 || watchNamespaces.includes(namespace);
 }
 
-export function placeOf({ namespace, leaseName }: RememberingParts['config']): ObjectName {
+export function queuesConfigMapName({ namespace, leaseName }: RememberingParts['config']): ObjectName {
   return { namespace, name: `${leaseName}-queues` };
 }
 
@@ -133,7 +133,7 @@ async function isStored(
   known: ConfigMap | undefined,
   rows: Rows,
 ): Promise<boolean> {
-  const name = placeOf(config);
+  const name = queuesConfigMapName(config);
   const object = {
     apiVersion: 'v1',
     kind: 'ConfigMap',

@@ -58,7 +58,7 @@ function isLeft(queue: string, reading: DepthReading, { connection }: JobScope, 
   const namesakes = deps.reflectors.taskQueues.group(namesakeGroup(queue));
   return namesakes.every(({ metadata: { namespace }, spec }) => {
     const state = deps.connections.get({ namespace, name: spec.connection });
-    if (state.state === 'Ready') return state.connection.rulesPlace !== connection.rulesPlace;
+    if (state.state === 'Ready') return state.connection.rulesLocation !== connection.rulesLocation;
     // A connection that is down at the moment may point to the same Redis, and its workers obey the rules.
     return failureOf(state)?.reason === 'ConnectionNotFound';
   });

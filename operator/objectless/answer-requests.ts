@@ -9,7 +9,7 @@ import { askedSpec, withSpec, withWanted } from './changed-run.ts';
 import type { LiveShelf } from './live-shelf.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 
-interface Place extends Pick<ObjectlessOptions, 'client' | 'reflectors'> {
+interface RequestContext extends Pick<ObjectlessOptions, 'client' | 'reflectors'> {
   readonly namespace: string;
   readonly shelf: LiveShelf;
   readonly store: ObjectlessStore;
@@ -18,20 +18,20 @@ interface Place extends Pick<ObjectlessOptions, 'client' | 'reflectors'> {
 }
 
 /** Handles the pending requests. If one run has several, a call handles only the first. */
-export async function answerRequests(asked: readonly Asked[], place: Place): Promise<void> {
+export async function answerRequests(asked: readonly Asked[], context: RequestContext): Promise<void> {
   const firsts = new Map(asked.toReversed().map((each) => [each.name, each]));
-  const answers = await Promise.allSettled([...firsts.values()].map((each) => answer(each, place)));
+  const answers = await Promise.allSettled([...firsts.values()].map((each) => answer(each, context)));
   for (const each of answers) if (each.status === 'rejected') throw each.reason;
 }
 
-async function answer({ name, request }: Asked, place: Place): Promise<void> {
-  const { shelf, store, audit } = place;
+async function answer({ name, request }: Asked, context: RequestContext): Promise<void> {
+  const { shelf, store, audit } = context;
   const wasLive = shelf.runs.has(name);
   // A takeover carries the change to the engine. The next poll marks the request as handled.
   const change = { Cancel: cancel, Workflow: promote, Retry: undefined }[request];
   if (!wasLive && (await audit?.takeOver(name, change)) === true) return;
   const ended = wasLive ? undefined : await store.read(name);
-  if (!wasLive && ended === undefined) await passToWorkflow({ name, request }, place);
+  if (!wasLive && ended === undefined) await passToWorkflow({ name, request }, context);
   let isDone = true;
   const changing = shelf.change(name, (live) => {
     const run = live ?? ended;
@@ -48,7 +48,7 @@ async function answer({ name, request }: Asked, place: Place): Promise<void> {
 }
 
 /** Applies the request to the run's Workflow, if the run was promoted after the request was made. */
-async function passToWorkflow({ name, request }: Asked, { namespace, reflectors, client }: Place): Promise<void> {
+async function passToWorkflow({ name, request }: Asked, { namespace, reflectors, client }: RequestContext): Promise<void> {
   const workflow = reflectors.workflows.get(`${namespace}/${name}`);
   if (workflow?.status?.runUid === undefined || request === 'Workflow') return;
   const patch = askedSpec(workflow, request);

@@ -32,7 +32,7 @@ export class ObjectlessRuns {
   readonly #connections = new Map<string, ConnectionRuns>();
   readonly #byNamespace = new Map<string, readonly ConnectionRuns[]>();
   /** The connection of each live run, by the run's key. */
-  readonly #places = new Map<string, ConnectionRuns>();
+  readonly #connectionByRun = new Map<string, ConnectionRuns>();
   readonly #listeners = new Set<(change: Change<ObjectlessRun>) => void>();
   readonly #loadListeners = new Set<(ref: ConnectionRef) => void>();
   readonly #stops: readonly (() => void)[];
@@ -53,7 +53,7 @@ export class ObjectlessRuns {
         const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
         this.#connections.get(connectionKeyOf(ref))?.wake();
       }),
-      options.reflectors.workflows.subscribe(({ key }) => this.#places.get(key)?.handOvers.note(nameOf(key).name)),
+      options.reflectors.workflows.subscribe(({ key }) => this.#connectionByRun.get(key)?.handOvers.note(nameOf(key).name)),
     ];
   }
 
@@ -62,21 +62,21 @@ export class ObjectlessRuns {
    * authoritative.
    */
   workflowAt(key: string): Workflow | undefined {
-    const place = this.#places.get(key);
-    const run = place?.shelf.runs.get(nameOf(key).name);
-    if (run !== undefined && place?.handOvers.hasPassed(run) === false) return run;
+    const connectionRuns = this.#connectionByRun.get(key);
+    const run = connectionRuns?.shelf.runs.get(nameOf(key).name);
+    if (run !== undefined && connectionRuns?.handOvers.hasPassed(run) === false) return run;
     const object = this.#options.reflectors.workflows.get(key);
     return object !== undefined && this.#mayAwaitRun(object) ? undefined : object;
   }
 
   /** How many runs are live. */
   get size(): number {
-    return this.#places.size;
+    return this.#connectionByRun.size;
   }
 
   /** Whether the engine has a live run with this key. */
   has(key: string): boolean {
-    return this.#places.has(key);
+    return this.#connectionByRun.has(key);
   }
 
   /** Whether a run with this name, live or ended, was sent to this queue. Rejects when the store fails. */
@@ -152,12 +152,12 @@ export class ObjectlessRuns {
   async add(queue: TaskQueue, added: NewRun): Promise<boolean> {
     const { wanted, apart, small, isEngineFull = false } = added;
     const { namespace = '', name } = wanted.metadata;
-    const place = this.#connect({ namespace, name: queue.spec.connection });
-    const run = newRunOf(added, queue.spec, { uid: place.newUid(), nowMs: this.#options.nowMs() });
-    const addToEngine = (): Promise<boolean> => place.shelf.change(name, () => ({ is: 'Add', run, apart }));
+    const connectionRuns = this.#connect({ namespace, name: queue.spec.connection });
+    const run = newRunOf(added, queue.spec, { uid: connectionRuns.newUid(), nowMs: this.#options.nowMs() });
+    const addToEngine = (): Promise<boolean> => connectionRuns.shelf.change(name, () => ({ is: 'Add', run, apart }));
     const canvas =
       small && run.objectless.isWanted !== true ? { queue, run, small, isEngineFull, addToEngine } : undefined;
-    if (canvas !== undefined && (await place.starter?.start(canvas)) === true) return true;
+    if (canvas !== undefined && (await connectionRuns.starter?.start(canvas)) === true) return true;
     if (!isEngineFull) await addToEngine();
     return !isEngineFull;
   }
@@ -179,7 +179,7 @@ export class ObjectlessRuns {
    * still store the outcome.
    */
   async settle(workflow: Workflow): Promise<void> {
-    if (isObjectless(workflow)) await this.#places.get(keyOf(workflow))?.settle(workflow.metadata.name);
+    if (isObjectless(workflow)) await this.#connectionByRun.get(keyOf(workflow))?.settle(workflow.metadata.name);
   }
 
   /** Reads the offloaded canvas of a Workflow. Undefined if it has none. Rejects while the store is unreachable. */
@@ -242,9 +242,9 @@ export class ObjectlessRuns {
   }
 
   async #change(read: ObjectlessRun, change: (run: ObjectlessRun) => ObjectlessRun | undefined): Promise<void> {
-    const place = this.#places.get(keyOf(read));
-    const isMade = await place?.shelf.change(read.metadata.name, (run) => {
-      const next = run?.metadata.uid !== read.metadata.uid || place.handOvers.isFrozen(run) ? undefined : change(run);
+    const connectionRuns = this.#connectionByRun.get(keyOf(read));
+    const isMade = await connectionRuns?.shelf.change(read.metadata.name, (run) => {
+      const next = run?.metadata.uid !== read.metadata.uid || connectionRuns.handOvers.isFrozen(run) ? undefined : change(run);
       return next && { is: 'Change', run: next };
     });
     if (isMade !== true) throw new KubeError('Conflict', `the run ${keyOf(read)} has changed meanwhile`);
@@ -255,33 +255,33 @@ export class ObjectlessRuns {
     const origin = object.status === undefined ? objectlessOriginOf(object) : undefined;
     if (origin === undefined) return false;
     const ref = { namespace: object.metadata.namespace, name: origin.connection };
-    const place = tagIn(origin.uid) === tagOf(ref) ? this.#connect(ref) : undefined;
-    return place !== undefined && !(place.isLoaded && place.search.isDone(object.metadata.uid));
+    const connectionRuns = tagIn(origin.uid) === tagOf(ref) ? this.#connect(ref) : undefined;
+    return connectionRuns !== undefined && !(connectionRuns.isLoaded && connectionRuns.search.isDone(object.metadata.uid));
   }
 
   #connect(ref: ConnectionRef): ConnectionRuns {
-    const place: ConnectionRuns =
+    const connectionRuns: ConnectionRuns =
       this.#connections.get(connectionKeyOf(ref)) ??
       new ConnectionRuns(ref, this.#options, {
         onChange: (change) => {
-          if (change.object === undefined) this.#places.delete(change.key);
-          else this.#places.set(change.key, place);
+          if (change.object === undefined) this.#connectionByRun.delete(change.key);
+          else this.#connectionByRun.set(change.key, connectionRuns);
           for (const listener of this.#listeners) listener(change);
         },
         onLoaded: () => {
           for (const listener of this.#loadListeners) listener(ref);
         },
         hasCapacity: (more) =>
-          place.shelf.runs.size + more <= engineBounds.runs ||
-          (place.shelf.runs.size + more <= limits.runningCanvases &&
+          connectionRuns.shelf.runs.size + more <= engineBounds.runs ||
+          (connectionRuns.shelf.runs.size + more <= limits.runningCanvases &&
             (this.size + more) * engineBounds.bytesOfRun <= this.#options.config.memoryBytes / 4),
       });
     if (!this.#connections.has(connectionKeyOf(ref)))
-      this.#byNamespace.set(ref.namespace, [...this.#in(ref.namespace), place]);
-    this.#connections.set(connectionKeyOf(ref), place);
+      this.#byNamespace.set(ref.namespace, [...this.#in(ref.namespace), connectionRuns]);
+    this.#connections.set(connectionKeyOf(ref), connectionRuns);
     const state = this.#options.connections.get(ref);
-    place.connect(state.state === 'Ready' ? state.connection : undefined);
-    return place;
+    connectionRuns.connect(state.state === 'Ready' ? state.connection : undefined);
+    return connectionRuns;
   }
 }
 

@@ -13,6 +13,6 @@ export async function storeOnRedis(
   { ref, results, settings, brokerClient }: OpenConnection,
 ): Promise<ObjectlessStore> {
   const namespaceUid = (await readNamespaceUid(kube, ref.namespace)) || ref.namespace;
-  const place = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
-  return new RedisObjectlessStore({ ...place, rules: { client: brokerClient, prefix: settings.keyPrefix } });
+  const location = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
+  return new RedisObjectlessStore({ ...location, rules: { client: brokerClient, prefix: settings.keyPrefix } });
 }

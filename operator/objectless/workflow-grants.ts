@@ -12,12 +12,12 @@ import { promote } from '../sent-canvases/take-over.ts';
 import { Allowance } from './allowance.ts';
 import type { HandOvers } from './hand-overs.ts';
 import type { LiveShelf } from './live-shelf.ts';
-import { freePlaces, isRunning } from './object-places.ts';
+import { remainingWorkflowQuota, isRunning } from './object-places.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { WorkedTimes } from './worked-times.ts';
 
 /** Returns whether a queue may have another Workflow, and reserves `taken` of its quota. */
-type HasPlace = (queue: string, taken: number) => boolean;
+type ReserveQuota = (queue: string, taken: number) => boolean;
 
 /** A live run that could get a Workflow. */
 interface Candidate {
@@ -57,11 +57,11 @@ export class WorkflowGrants {
     const goingOn = unwanted.filter(({ status }) => status?.finishedAt === undefined);
     const long = this.#long(goingOn, audit);
     if (this.#handOvers.areRefused) return;
-    const hasPlace = this.#places();
-    this.#allow(isLeft ? unwanted.map((run) => this.#onShelf(run)) : long, hasPlace);
+    const reserveQuota = this.#newQuotaTracker();
+    this.#allow(isLeft ? unwanted.map((run) => this.#onShelf(run)) : long, reserveQuota);
     for (const run of goingOn)
-      if (run.objectless.isOwed === true && hasPlace(queueOf(run), 1)) this.#onShelf(run).want();
-    if (audit !== undefined) this.#payOwed(audit, hasPlace);
+      if (run.objectless.isOwed === true && reserveQuota(queueOf(run), 1)) this.#onShelf(run).want();
+    if (audit !== undefined) this.#payOwed(audit, reserveQuota);
   }
 
   /**
@@ -81,11 +81,11 @@ export class WorkflowGrants {
     await Promise.all(names.slice(0, Math.max(0, room)).map(pay));
   }
 
-  #allow(candidates: readonly Candidate[], hasPlace: HasPlace): void {
+  #allow(candidates: readonly Candidate[], reserveQuota: ReserveQuota): void {
     for (const { queue, want } of candidates) {
-      if (!hasPlace(queue, 0)) continue;
+      if (!reserveQuota(queue, 0)) continue;
       if (!this.#allowance.take(this.#options.timers.nowMs())) return;
-      if (hasPlace(queue, 1)) want();
+      if (reserveQuota(queue, 1)) want();
     }
   }
 
@@ -100,9 +100,9 @@ export class WorkflowGrants {
     return [...this.#worked.look(timed, this.#options.timers.nowMs()), ...driven];
   }
 
-  #payOwed(audit: RunAudit, hasPlace: HasPlace): void {
+  #payOwed(audit: RunAudit, reserveQuota: ReserveQuota): void {
     for (const [queue, names] of audit.owed)
-      for (const name of names) if (!this.#leaving.has(name) && hasPlace(queue, 1)) this.#promote(name, queue, audit);
+      for (const name of names) if (!this.#leaving.has(name) && reserveQuota(queue, 1)) this.#promote(name, queue, audit);
   }
 
   /** After a failure the audit finds the run again. */
@@ -121,12 +121,12 @@ export class WorkflowGrants {
     };
   }
 
-  #places(): HasPlace {
+  #newQuotaTracker(): ReserveQuota {
     const free = new Map<string, number>();
     return (queue, taken) => {
-      const places = free.get(queue) ?? this.#freeIn(queue);
-      free.set(queue, places - taken);
-      return places > 0;
+      const remaining = free.get(queue) ?? this.#freeIn(queue);
+      free.set(queue, remaining - taken);
+      return remaining > 0;
     };
   }
 
@@ -139,7 +139,7 @@ export class WorkflowGrants {
     const own = all.filter((each) => isLive(each) && each.metadata.namespace === namespace && queueOf(each) === name);
     const live = [...new Map(own.map((each) => [each.metadata.name, each])).values()];
     const leaving = [...this.#leaving.values()].filter((each) => each === name).length;
-    return freePlaces(queue, { live: live.length, running: live.filter(isRunning).length }) - leaving;
+    return remainingWorkflowQuota(queue, { live: live.length, running: live.filter(isRunning).length }) - leaving;
   }
 
   #slotsOf(uid: string): Slots | undefined {

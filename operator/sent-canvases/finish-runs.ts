@@ -64,11 +64,11 @@ export class RunFinisher {
     if (writes.length > 0) await engine.ports.results.store(writes);
     await history.addAll(concluded, store.namespaceUid);
     const finished = new Set(await this.#markFinished(ready));
-    const place = readingContextOf(this.#scope);
+    const context = readingContextOf(this.#scope);
     for (const record of ready.filter(({ name }) => finished.has(name))) {
-      reportSteps(record, place, engine.ports);
+      reportSteps(record, context, engine.ports);
       const seconds = (lastClaimAtMs(record) - record.sentAtMs) / 1_000;
-      engine.ports.telemetry?.workflowEnded(place.ref.namespace, 'Succeeded', seconds);
+      engine.ports.telemetry?.workflowEnded(context.ref.namespace, 'Succeeded', seconds);
       conclusions.get(record.name)?.trace();
     }
     const frozen = ready.filter(({ name, owner }) => owner === 'Operator' && !finished.has(name));
@@ -103,12 +103,12 @@ export class RunFinisher {
 
   #conclusionOf(record: RunRecord, seen: readonly StepObservation[]): Conclusion | undefined {
     const { engine, config } = this.#scope;
-    const place = readingContextOf(this.#scope);
-    const translated = translateRecord(record, place);
+    const context = readingContextOf(this.#scope);
+    const translated = translateRecord(record, context);
     if (translated === undefined) return undefined;
     const { plan } = translated;
     const nowMs = lastClaimAtMs(record);
-    const state = stateOfRecord({ ...record, owner: 'Finished' }, plan, place, { seen, nowMs });
+    const state = stateOfRecord({ ...record, owner: 'Finished' }, plan, context, { seen, nowMs });
     const [identity, view] = [identityOf(state.stored), viewOf(state, nowMs)];
     const found = finishedStatus(record, state, config.showResults && showsResult(translated.workflow));
     const workflow = withStatus(translated.workflow, { ...found, cost: { settled: !mayShowCost(found) } }, this.#scope);

@@ -47,8 +47,8 @@ export interface TranslatedRun {
  * The record must include its message. Undefined if that is not a canvas with the recorded steps, which is possible
  * because any client may have written it.
  */
-export function translateRecord(record: RunRecord, place: ReadingContext): TranslatedRun | undefined {
-  const { ref, queues, servesHighestFirst } = place;
+export function translateRecord(record: RunRecord, context: ReadingContext): TranslatedRun | undefined {
+  const { ref, queues, servesHighestFirst } = context;
   const { uid, name, message, declared = {}, sentAtMs: nowMs, isOwed } = record;
   const queue = queues.find(({ metadata }) => metadata.name === record.taskQueue) ?? deletedQueue(record, ref);
   // The canvas has begun, so the `expires` of its message no longer counts.

@@ -71,8 +71,8 @@ async function adopt(
   const { engine, shelf } = scope;
   const seen = await observeClaimed(record, scope);
   const openChords = await openChordsOf(record, plan, scope);
-  const [place, nowMs] = [readingContextOf(scope), engine.storeNowMs()];
-  const state = stateOfRecord(record, plan, place, {
+  const [context, nowMs] = [readingContextOf(scope), engine.storeNowMs()];
+  const state = stateOfRecord(record, plan, context, {
     seen,
     openChords,
     nowMs,
@@ -84,7 +84,7 @@ async function adopt(
   const run = change(record.isCancelled ? cancel(stored) : stored);
   const isAdopted = await shelf.change(record.name, (live) => (live ? undefined : { is: 'Adopt', run, apart }));
   if (!isAdopted || isFinished) return;
-  reportSteps(record, place, engine.ports);
+  reportSteps(record, context, engine.ports);
   traceSteps({ record, workflow, state }, engine.ports);
 }
 

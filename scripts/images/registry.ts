@@ -50,7 +50,7 @@ export class Repository {
     const url = new URL(path, this.#root);
     // A registry may redirect to another server, which must neither receive the credentials nor decide who receives
     // them.
-    const isOwn = (place: string): boolean => new URL(place).origin === this.#root.origin;
+    const isOwn = (href: string): boolean => new URL(href).origin === this.#root.origin;
     const attempt = (): Promise<Response> => {
       const authorization = isOwn(url.href) ? this.#authorization : undefined;
       return send(url, {

@@ -61,9 +61,9 @@ function nodeOf(version: string): Component {
 
 function baseOf(name: string): Component {
   const { host, repository, digest = '' } = parseImageName(name);
-  const place = `${host}/${repository}`;
-  const url = `pkg:oci/${repository.replace(/.*\//, '')}@${digest}?repository_url=${encodeURIComponent(place)}`;
-  return withUrl(url, { type: 'container', name: place, version: digest });
+  const imageName = `${host}/${repository}`;
+  const url = `pkg:oci/${repository.replace(/.*\//, '')}@${digest}?repository_url=${encodeURIComponent(imageName)}`;
+  return withUrl(url, { type: 'container', name: imageName, version: digest });
 }
 
 function withUrl(purl: string, fields: object): Component {

@@ -1,7 +1,7 @@
 // The client's broker transport. Like a Celery client, it publishes messages to Redis or RabbitMQ and reads results
 // from Redis. Canvases go to the operator's canvas queue, or directly to the workers if they are small.
 import { revokeRequest } from '#core/celery/control-message.ts';
-import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { parseConnection, type Connection } from '#core/connection/connection.ts';
 import { RedisLines } from '#io/brokers/key-lines/redis-lines.ts';
@@ -51,7 +51,7 @@ class BrokerTransport implements Transport {
   constructor(connection: Connection, canvasQueue: string) {
     const { broker, results, amqp, ca, keyPrefix, resultKeyPrefix: prefix, priorityLists: told } = connection;
     const openSubscriber = () => new ClientRedis(results, ca).client;
-    this.#resultPrefix = resultPlaces(prefix)[0] + resultKeyPrefix;
+    this.#resultPrefix = resultKeyPrefixesOf(prefix)[0] + resultKeyPrefix;
     this.#canvasQueue = canvasQueue;
     this.#resultsRedis = new ClientRedis(results, ca);
     this.#brokerRedis = amqp === undefined ? new ClientRedis(broker, ca) : this.#resultsRedis;

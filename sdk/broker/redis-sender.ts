@@ -34,11 +34,11 @@ export class RedisSender {
     const name = `${isForOperator} ${list}`;
     let calls = this.#open.get(name);
     if (calls === undefined) {
-      const place = [queue, list, this.#keys.bell(queue), isForOperator ? this.#keys.traffic : ''];
+      const destination = [queue, list, this.#keys.bell(queue), isForOperator ? this.#keys.traffic : ''];
       calls = new JoinedCalls(async (texts) => {
         // Drop the entry, because a program may use an unbounded number of queues.
         this.#open.delete(name);
-        const call = sendFromClient.run(this.#redis.client, [], [...place, ...texts]);
+        const call = sendFromClient.run(this.#redis.client, [], [...destination, ...texts]);
         return (await this.#redis.explained(answered(call))) === 1;
       });
     }

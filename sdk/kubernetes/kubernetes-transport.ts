@@ -108,14 +108,14 @@ class KubernetesTransport implements Transport {
   }
 
   async #objectOf({ id, what, run }: Sending): Promise<WorkflowObject> {
-    const place = { name: workflowName(id), namespace: this.#namespace };
+    const identity = { name: workflowName(id), namespace: this.#namespace };
     if ('template' in what) {
       const template = { name: what.template, parameters: parseJson(what.parameters) };
-      return objectOf(place, { ...readRunArguments({ ...run }), template });
+      return objectOf(identity, { ...readRunArguments({ ...run }), template });
     }
     if (hasOption(what, 'taskId'))
       throw new TypeError('a step has a taskId, which a Workflow cannot give it; remove it, or send by the broker');
-    const options = { ttlAfterFinished: canvasDefaults.ttlAfterFinished, ...run, ...place };
+    const options = { ttlAfterFinished: canvasDefaults.ttlAfterFinished, ...run, ...identity };
     const namesQueues = hasOption(what, 'queue') || hasOption(what, 'retry', (retry) => retry.escalateTo !== undefined);
     return workflowOf(what, options, namesQueues ? await this.#taskQueues() : undefined);
   }

@@ -6,7 +6,7 @@ import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
-import type { ResultsPlace } from '#io/brokers/redis/redis-settlements.ts';
+import type { ResultsLocation } from '#io/brokers/redis/redis-settlements.ts';
 import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
@@ -31,7 +31,7 @@ function onRedis(prefix: string, resultsDb: number, place: 'same server' | 'else
   const own = client();
   const resultsClient = client(resultsDb);
   const results = new RedisResultStore({ client: resultsClient, openSubscriber: () => client(resultsDb), prefix });
-  const at: ResultsPlace =
+  const at: ResultsLocation =
     place === 'elsewhere' ? { store: results } : { db: resultsDb, prefix, expiresSeconds: 86_400 };
   return Promise.resolve({
     broker: new RedisBroker({ client: own, prefix }),
@@ -257,7 +257,7 @@ describe('what a run leaves behind', () => {
   const next = { queue: 'left-next', priority: 0, text: 'next' };
   const dead = { queue: 'left', reason: 'r', message: 'm', text: 't' };
 
-  async function consumerWith(results: ResultsPlace) {
+  async function consumerWith(results: ResultsLocation) {
     const own = client();
     const options = { client: own, openBlocking: () => client(), db: 0, prefix: '', queues: ['left'], podUid: 'left' };
     const consumer = await openRedisConsumer({ ...options, results });

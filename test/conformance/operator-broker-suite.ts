@@ -189,9 +189,9 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
   });
 
   test('shares the place of its rules only with connections to the same keys of the same Redis', async () => {
-    const { rulesPlace } = await open();
+    const { rulesLocation } = await open();
     const others = [await open(), await open({}, 'two'), await open({ [prefixKey]: 'b:' })];
-    expect(others.map((each) => each.rulesPlace === rulesPlace)).toEqual([true, false, false]);
+    expect(others.map((each) => each.rulesLocation === rulesLocation)).toEqual([true, false, false]);
   });
 
   test('leaves the Redis client open when it is closed', async () => {

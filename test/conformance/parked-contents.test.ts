@@ -3,7 +3,7 @@ import { uniqueHeader } from '#core/celery/merged-call.ts';
 import { ParkedContents } from '#io/brokers/key-lines/parked-contents.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { contentsOnRedis } from '#io/brokers/redis/redis-contents.ts';
-import type { FoundMessage, SearchPlace } from '#io/brokers/waiting-search.ts';
+import type { FoundMessage, SearchPosition } from '#io/brokers/waiting-search.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { placesOf, searchAll } from '../support/waiting-search.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
@@ -45,13 +45,13 @@ describe('a search', () => {
     await send(many(1_200, 'a'));
     await tend();
     const [ids, one] = [[] as string[], await worker()];
-    for (let place: SearchPlace | undefined; ;) {
+    for (let place: SearchPosition | undefined; ;) {
       const search = waiting.search({ matches: () => true }, place);
       const step = await search.next(170);
       if (step === undefined) break;
       expect(step.found.length).toBeLessThanOrEqual(170);
       ids.push(...step.found.map(idOf));
-      place = JSON.parse(JSON.stringify(search.place)) as SearchPlace;
+      place = JSON.parse(JSON.stringify(search.place)) as SearchPosition;
       await one.end(await one.claim(3));
     }
     expect(ids).toEqual(many(1_200, 'a').map(messageId));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PastSummary } from '#core/history/past-run.ts';
 import { latestFirst, type HistoryStore } from '#io/history/history-store.ts';
-import { addPastRuns, type HistoryPlace } from '#io/history/redis/redis-history.ts';
+import { addPastRuns, type HistoryLocation } from '#io/history/redis/redis-history.ts';
 
 export const day = 86_400_000;
 
@@ -20,7 +20,7 @@ export function partsOf({ uid, endedAtMs, workflow = 'nightly' }: Ended) {
 }
 
 /** Several runs are added in one call. */
-export async function addToPlace(place: HistoryPlace, ended: Ended | readonly Ended[], maxRuns = 2_000): Promise<void> {
+export async function addToPlace(place: HistoryLocation, ended: Ended | readonly Ended[], maxRuns = 2_000): Promise<void> {
   const runs = [ended].flat().map((run) => {
     const { endedAtMs, seconds, isCopied = false } = run;
     const timed = seconds === undefined ? undefined : { shape: 's', times: { seconds, ends: {} } };

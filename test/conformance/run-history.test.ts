@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { readPastTimes, redisHistoryStore, type HistoryPlace } from '#io/history/redis/redis-history.ts';
+import { readPastTimes, redisHistoryStore, type HistoryLocation } from '#io/history/redis/redis-history.ts';
 import { readUncopied } from '#io/history/redis/uncopied-runs.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { addToPlace, day, runHistorySuite, uidsIn, type Ended } from './run-history-suite.ts';
 
 const redis = redisOfFile();
-const place = (namespaceUid: string): HistoryPlace => ({ client: redis.client(), prefix: 'p:', namespaceUid });
+const place = (namespaceUid: string): HistoryLocation => ({ client: redis.client(), prefix: 'p:', namespaceUid });
 const addToRedis = (namespaceUid: string, run: Ended, maxRuns?: number) =>
   addToPlace(place(namespaceUid), run, maxRuns);
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Redis } from 'ioredis';
 import { answerWhereKnown, askWhereKnown } from '#io/brokers/redis/unknown-tasks.ts';
-import type { AnswerWhereKnown, PlaceAnswer, UnknownTask } from '#io/brokers/task-places.ts';
+import type { AnswerWhereKnown, TaskLocationStatus, UnknownTask } from '#io/brokers/task-places.ts';
 import { claimDatabase } from '#io/redis/claim.ts';
 import type { AskedTask } from '#io/brokers/broker-depths.ts';
 import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
@@ -22,7 +22,7 @@ afterAll(async () => {
 });
 
 interface Inquiries {
-  readonly ask: (asked: UnknownTask) => Promise<PlaceAnswer>;
+  readonly ask: (asked: UnknownTask) => Promise<TaskLocationStatus>;
   readonly answer: AnswerWhereKnown;
   readonly heard: () => Promise<readonly AskedTask[]>;
 }

@@ -7,7 +7,7 @@ import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { contentsOnRedis } from '#io/brokers/redis/redis-contents.ts';
 import { RedisSchedule } from '#io/brokers/redis/redis-schedule.ts';
 import { dropsLeft } from '#io/brokers/redis/waiting/drops.ts';
-import type { SearchPlace } from '#io/brokers/waiting-search.ts';
+import type { SearchPosition } from '#io/brokers/waiting-search.ts';
 import { readMemory } from '#io/redis/read-memory.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { placesOf, searchAll } from '../support/waiting-search.ts';
@@ -44,13 +44,13 @@ describe('a search', () => {
     await client.lpush(`${list}\x06\x163`, ...many(1_200, 'echo'), textOf('urgent'), textOf('behind'));
     await later('urgent', 60_000);
     const found = [];
-    for (let from: SearchPlace | undefined; ;) {
+    for (let from: SearchPosition | undefined; ;) {
       const search = waiting.search({ matches: ({ id }) => id === 'urgent' }, from);
       const step = await search.next(1);
       if (step === undefined) break;
       expect(step.looked).toBeLessThanOrEqual(1_000);
       found.push(...step.found);
-      from = JSON.parse(JSON.stringify(search.place)) as SearchPlace;
+      from = JSON.parse(JSON.stringify(search.place)) as SearchPosition;
     }
     const ahead = [
       { task: 'nap', count: 2_500 },

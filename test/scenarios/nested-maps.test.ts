@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { findTasks, type TaskPlace } from '#core/queue-contents/find-tasks.ts';
+import { findTasks, type TaskCursor } from '#core/queue-contents/find-tasks.ts';
 import { decodeCheckpoint, encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
 import { recoverFromStatus } from '#core/workflow/recovery/recover.ts';
 import { memberOf, positionsOf } from '#core/workflow/state/begun-map.ts';
@@ -168,7 +168,7 @@ describe('a map within a map', () => {
   test('has its tasks listed in the order of the items, page by page', async () => {
     const { view, identity } = (await listed()).driver.run;
     const found: (readonly number[])[] = [];
-    let after: TaskPlace | undefined = { pass: 0, step: 4, member: -1 };
+    let after: TaskCursor | undefined = { pass: 0, step: 4, member: -1 };
     while (after !== undefined) {
       const search = { wanted: [], failedFirst: false, limit: 2, after };
       const { tasks, last } = findTasks({ namespace: 'n', workflow: 'w', identity, view }, search);

@@ -10,7 +10,7 @@ import {
 } from 'node:tls';
 import { once } from 'node:events';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { parseObjectPlace } from '#core/connection/value-address.ts';
+import { parseObjectStoreLocation } from '#core/connection/value-address.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import { tlsSettings } from '#io/redis/tls-settings.ts';
@@ -135,7 +135,7 @@ test('all values of a run are deleted from a store that lists them in short page
     const keys = pages[at]?.map((key) => `<Key>${key}</Key>`).join('');
     response.setHeader('connection', 'close').end(`${keys}${at + 1 < pages.length ? more : ''}`);
   });
-  const place = parseObjectPlace(`s3://bucket?endpoint=http://127.0.0.1:${port}`);
+  const place = parseObjectStoreLocation(`s3://bucket?endpoint=http://127.0.0.1:${port}`);
   if (!place.ok) throw new Error(place.error);
   await new S3ValueStore({ address: { ...place.value, accessKey: 'a', secretKey: 'b' } }).removeRun('run');
   expect(deleted).toEqual(['/bucket/run/a', '/bucket/run/b', '/bucket/run/c']);

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { encodePast } from '#core/history/past-run.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
-import type { HistoryPlace } from '#io/history/redis/redis-history.ts';
+import type { HistoryLocation } from '#io/history/redis/redis-history.ts';
 import { forgetUncopied, readUncopied } from '#io/history/redis/uncopied-runs.ts';
 import { addToPlace, day, partsOf, runHistorySuite, uidsIn, type Ended } from '../conformance/run-history-suite.ts';
 import { startPostgres, type RunningPostgres } from '../support/postgres.ts';
@@ -19,7 +19,7 @@ afterAll(async () => {
   await server.stop();
 });
 
-const place = (namespaceUid: string): HistoryPlace => ({ client: redis.client(), prefix: 'p:', namespaceUid });
+const place = (namespaceUid: string): HistoryLocation => ({ client: redis.client(), prefix: 'p:', namespaceUid });
 
 async function addToPostgres(namespaceUid: string, run: Ended): Promise<void> {
   const { summary, details } = partsOf(run);

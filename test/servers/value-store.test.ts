@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parseValueAddress, type ObjectStoreAddress } from '#core/connection/value-address.ts';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
-import { ValueStoreFailure, type ValuePlace, type ValueStore } from '#io/values/value-store.ts';
+import { ValueStoreFailure, type ValueLocation, type ValueStore } from '#io/values/value-store.ts';
 import { VolumeValueStore } from '#io/values/volume/volume-value-store.ts';
 import { startObjectStore, type ObjectStore } from '../support/object-store.ts';
 
@@ -23,7 +23,7 @@ afterAll(async () => {
   await server.stop();
 });
 
-function placeOf(run: string, content: Buffer): ValuePlace {
+function placeOf(run: string, content: Buffer): ValueLocation {
   return { run, digest: createHash('sha256').update(content).digest('hex') };
 }
 

@@ -4,10 +4,10 @@ import type { ClusterFacts } from '#core/attempts/fold/follow-worker.ts';
 import { chanceOf } from '#core/base/chance.ts';
 import { AttemptRecord } from '#io/attempts/attempt-record.ts';
 import { foldTurn } from '#io/attempts/fold-turn.ts';
-import { KeptAttempts, type KeptPlace } from '#io/attempts/kept-attempts.ts';
+import { KeptAttempts, type AttemptStatsLocation } from '#io/attempts/kept-attempts.ts';
 import { RecordTurns } from '#io/attempts/record-turns.ts';
 
-export interface FillOptions extends KeptPlace {
+export interface FillOptions extends AttemptStatsLocation {
   readonly namespace: string;
   /** How many attempts end. */
   readonly count: number;

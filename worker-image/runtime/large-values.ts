@@ -78,17 +78,17 @@ export class LargeValues {
     const stored = values === undefined ? undefined : await this.#toStore(message, outcome);
     if (values === undefined || stored === undefined) return outcome;
     const content = Buffer.from(stored.content.buffer, stored.content.byteOffset, stored.content.length);
-    const place = {
+    const location = {
       run: decodeString(message.headers.get(valuesInHeader)) ?? runOf(message),
       digest: digestOf(content),
     };
     try {
       if (content.length > limits.largeValueBytes) throw new Error(tooLarge(content.length));
-      await this.#tried(pausesWithinLimit(message, ranMs), () => values.put(place, content));
+      await this.#tried(pausesWithinLimit(message, ranMs), () => values.put(location, content));
     } catch (error) {
       return failed('ValueNotStored', error);
     }
-    const reference = { url: `${values.url}/${place.run}/${place.digest}`, bytes: content.length, items: stored.items };
+    const reference = { url: `${values.url}/${location.run}/${location.digest}`, bytes: content.length, items: stored.items };
     const whole = outcome.binary === undefined ? { valueText: outcome.resultText } : { valueBytes: content };
     return { kind: 'Succeeded', resultText: referenceText(reference), isReference: true, ...whole };
   }

@@ -10,7 +10,7 @@ import { mappedTask } from '#core/celery/map-call.ts';
 import { unknownSinceMs } from '#core/celery/unknown-since.ts';
 import { mergedEndOf } from '#core/execution/merged-outcome.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import type { TaskPlace } from '#core/routing/where-known.ts';
+import type { TaskAvailability } from '#core/routing/where-known.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { isMap } from '../tasks/run-map.ts';
 import { accumulate, accumulateTask } from './accumulate.ts';
@@ -46,7 +46,7 @@ export interface Surroundings {
    * Whether other workers may know a task that this worker does not know. Undefined while that is not clear yet.
    * Default: `Nowhere`.
    */
-  readonly placeOf?: ((task: string) => TaskPlace | undefined) | undefined;
+  readonly placeOf?: ((task: string) => TaskAvailability | undefined) | undefined;
   /** Whether the message has to wait for a rate limit. Default: it never does. */
   readonly limitOf?: RateLimits['waitOf'];
 }
@@ -108,15 +108,15 @@ function dueNow(message: TaskMessage, around: Surroundings): Received {
  */
 function unknown(message: TaskMessage, called: string, { nowMs, placeOf }: Surroundings): Received {
   const forMs = nowMs - (unknownSinceMs(message) ?? nowMs);
-  const place = forMs > MOST_UNKNOWN_MS ? 'Nowhere' : (placeOf ?? nowhere)(called);
-  if (place === undefined) return { todo: 'Wait', message, delayMs: Math.min(Math.max(forMs / 8, 250), 2_000) };
-  if (place === 'Elsewhere') return { todo: 'PassOn', message };
+  const availability = forMs > MOST_UNKNOWN_MS ? 'Nowhere' : (placeOf ?? nowhere)(called);
+  if (availability === undefined) return { todo: 'Wait', message, delayMs: Math.min(Math.max(forMs / 8, 250), 2_000) };
+  if (availability === 'Elsewhere') return { todo: 'PassOn', message };
   // A map runs anyway: it fails by itself, with an error that names the unknown task.
   return called === message.task
     ? { todo: 'End', message, outcome: { kind: 'NotRegistered' } }
     : { todo: 'Run', message };
 }
 
-function nowhere(): TaskPlace {
+function nowhere(): TaskAvailability {
   return 'Nowhere';
 }

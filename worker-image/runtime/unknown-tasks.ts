@@ -1,6 +1,6 @@
 // When a worker claims a task that it does not have, as during a rollout, this asks the operator whether other workers
 // may have it. That decides whether the message is requeued or fails with `NotRegistered`.
-import type { TaskPlace } from '#core/routing/where-known.ts';
+import type { TaskAvailability } from '#core/routing/where-known.ts';
 import { BrokerUnavailable, type Delivery } from '#io/brokers/broker.ts';
 import type { AskWhereKnown } from '#io/brokers/task-places.ts';
 import type { WorkerClock } from './worker-clock.ts';
@@ -23,7 +23,7 @@ interface Question {
   /** When the oldest unanswered query was sent, by the clock of this worker and by that of the server. */
   open?: { readonly fromMs: number; readonly askedAtMs: number } | undefined;
   /** Valid for messages that this worker saw first at `asOfMs` or earlier. */
-  answer?: { readonly place: TaskPlace; readonly asOfMs: number };
+  answer?: { readonly place: TaskAvailability; readonly asOfMs: number };
 }
 
 /**
@@ -40,7 +40,7 @@ export class UnknownTasks {
   }
 
   /** Whether other workers may know the task. Undefined while there is no reply: call again in a moment. */
-  placeOf(delivery: Delivery, task: string): TaskPlace | undefined {
+  availabilityOf(delivery: Delivery, task: string): TaskAvailability | undefined {
     const nowMs = this.#ports.nowMs();
     const metAtMs = this.#metAtMs.get(delivery) ?? nowMs;
     this.#metAtMs.set(delivery, metAtMs);

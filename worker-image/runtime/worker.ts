@@ -266,7 +266,7 @@ export class TaskWorker implements ControlledWorker {
     const nowMs = this.#ports.nowMs();
     const isRevoked = (id: string): boolean => this.#revocations.has(id, nowMs);
     const unknown = this.#unknown;
-    const placeOf = unknown === undefined ? undefined : (task: string) => unknown.placeOf(delivery, task);
+    const placeOf = unknown === undefined ? undefined : (task: string) => unknown.availabilityOf(delivery, task);
     const limitOf: RateLimits['waitOf'] = (message) => this.rateLimits.waitOf(message);
     return receive(delivery, { tasks: this.#ports.tasks, isRevoked, nowMs, limitOf, placeOf });
   }

@@ -89,7 +89,7 @@ function encodeMember(this: unknown, key: string, json: unknown): unknown {
       // A function within an object is a method, and is left out as JSON does. Anywhere else a value is expected, so a
       // function is an error.
       if (key !== '' && !Array.isArray(this)) return undefined;
-      throw new EncodeError(`${placeOf(key)} is a ${typeof value}, which no message can hold`);
+      throw new EncodeError(`${describeKey(key)} is a ${typeof value}, which no message can hold`);
     case 'object':
       return value === null ? null : encodeObject(key, value, json);
     default:
@@ -116,7 +116,7 @@ function encodeParts(key: string, value: object): unknown {
   const kind = Object.prototype.toString.call(value).slice('[object '.length, -1);
   const isSeen = kind === 'Object' || kind === 'Array' || types.isBoxedPrimitive(value);
   if (isSeen || Object.keys(value).length > 0) return value;
-  throw new EncodeError(`${placeOf(key)} is a ${kind}, of which a message would hold nothing; ${wayOutFor(value)}`);
+  throw new EncodeError(`${describeKey(key)} is a ${kind}, of which a message would hold nothing; ${wayOutFor(value)}`);
 }
 
 function wayOutFor(value: object): string {
@@ -134,7 +134,7 @@ function typedDate(key: string, date: Date): unknown {
   const ms = date.getTime();
   if (ms >= firstMs && ms < endMs) return { __type__: 'datetime', __value__: isoOf(ms) };
   throw new EncodeError(
-    `${placeOf(key)} is ${Number.isNaN(ms) ? 'no valid date' : 'a date that Python does not have'}`,
+    `${describeKey(key)} is ${Number.isNaN(ms) ? 'no valid date' : 'a date that Python does not have'}`,
   );
 }
 
@@ -158,7 +158,7 @@ function typedBytes(bytes: Uint8Array): unknown {
 function encodeMap(key: string, map: ReadonlyMap<unknown, unknown>): unknown {
   const entries = [...map].map(([name, value]): [string, unknown] => {
     if (typeof name === 'object' || typeof name === 'function')
-      throw new EncodeError(`${placeOf(key)} is a Map whose keys are objects, and those of JSON are text`);
+      throw new EncodeError(`${describeKey(key)} is a Map whose keys are objects, and those of JSON are text`);
     return [name as string, value];
   });
   return Object.fromEntries(entries);
@@ -173,7 +173,7 @@ function encodeThrown(error: Error): unknown {
   return Object.assign({ name, message, cause }, error);
 }
 
-function placeOf(key: string): string {
+function describeKey(key: string): string {
   return key === '' ? 'the value' : JSON.stringify(key);
 }
 

@@ -23,7 +23,7 @@ export function demandRunnable(file: string): void {
 export function moduleError(file: string, thrown: unknown): ModuleUnusable {
   if (thrown instanceof ModuleUnusable) return thrown;
   if (!(thrown instanceof Error)) return new ModuleUnusable(`${file} threw ${String(thrown)}`);
-  const text = `${placeIn(thrown) ?? file}: ${thrown.name}: ${thrown.message}${wayOutOf(thrown)}`;
+  const text = `${sourceLocationIn(thrown) ?? file}: ${thrown.name}: ${thrown.message}${wayOutOf(thrown)}`;
   return new ModuleUnusable(text, { cause: thrown });
 }
 
@@ -37,13 +37,13 @@ const ownFolder = dirname(fileURLToPath(import.meta.url));
  * Finds `file:line` in the stack of an error. The stack of a syntax error begins with it. For all other errors it is in
  * the first frame of the user's code.
  */
-function placeIn({ stack = '' }: Error): string | undefined {
+function sourceLocationIn({ stack = '' }: Error): string | undefined {
   const [first = '', ...others] = stack.split('\n');
-  const places = [
+  const locations = [
     /^(?:file:\/\/)?(\/.*:\d+)$/.exec(first)?.[1],
     ...others.map((line) => /^\s+at (?:.* \()?(?:file:\/\/)?(\/.*?:\d+)(?::\d+)?\)?$/.exec(line)?.[1]),
   ];
-  return places.find((place) => place !== undefined && dirname(place) !== ownFolder);
+  return locations.find((location) => location !== undefined && dirname(location) !== ownFolder);
 }
 
 function wayOutOf({ code }: NodeJS.ErrnoException): string {

@@ -9,7 +9,7 @@ type Named = Readonly<Record<string, unknown>>;
  * Python does. There is one exception: if all parameters are given by position, the keyword arguments follow as one
  * more argument, which the function does not notice. Mocks of tasks in tests need that.
  */
-export function placeArguments(args: readonly unknown[], named: Named, parameters: readonly Parameter[]): unknown[] {
+export function bindArguments(args: readonly unknown[], named: Named, parameters: readonly Parameter[]): unknown[] {
   const placed = [...args];
   const others: [string, unknown][] = [];
   for (const [name, value] of Object.entries(named)) {
@@ -21,8 +21,8 @@ export function placeArguments(args: readonly unknown[], named: Named, parameter
   const names = others.map(([name]) => name);
   const isFirst = others.length === Object.keys(named).length;
   if (isFirst && hasAll(parameters, args.length, names)) return [...args, named];
-  const likely = isFirst ? likelyPlace(parameters, args.length, names) : undefined;
-  const at = placeOfOptions(parameters, args.length) ?? likely;
+  const likely = isFirst ? likelyOptionsIndexOf(parameters, args.length, names) : undefined;
+  const at = optionsIndexOf(parameters, args.length) ?? likely;
   if (at === undefined || at in placed) throw new TypeError(whyNot(names, parameters, args.length));
   placed[at] = Object.fromEntries(others);
   return placed;
@@ -34,7 +34,7 @@ function hasAll(parameters: readonly Parameter[], given: number, names: readonly
 }
 
 /** The next parameter if it surely takes options, otherwise the last one if that does. */
-function placeOfOptions(parameters: readonly Parameter[], given: number): number | undefined {
+function optionsIndexOf(parameters: readonly Parameter[], given: number): number | undefined {
   const last = parameters.length - 1;
   if (parameters[given]?.takesOptions === 'Surely') return given;
   if (parameters[last]?.takesOptions !== 'Surely') return undefined;
@@ -42,7 +42,7 @@ function placeOfOptions(parameters: readonly Parameter[], given: number): number
 }
 
 /** The next parameter, if it may take options and no other argument is missing. */
-function likelyPlace(parameters: readonly Parameter[], given: number, names: readonly string[]): number | undefined {
+function likelyOptionsIndexOf(parameters: readonly Parameter[], given: number, names: readonly string[]): number | undefined {
   const isLast = parameters.slice(given + 1).every(({ isOptional }) => isOptional);
   const isTaken = parameters.some(({ name }) => name !== undefined && names.includes(name));
   return parameters[given]?.takesOptions === 'Perhaps' && isLast && !isTaken ? given : undefined;

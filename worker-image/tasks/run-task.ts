@@ -9,7 +9,7 @@ import { buildContext, runWithin, type TaskContext } from './context.ts';
 import { encodeValue } from './encode-value.ts';
 import { Ignore } from './ignore.ts';
 import { parametersOf } from './parameters.ts';
-import { placeArguments } from './place-arguments.ts';
+import { bindArguments } from './place-arguments.ts';
 import type { PreparedCall } from './prepare-call.ts';
 import { raisedBy } from './raised-by.ts';
 import type { RegisteredTask } from './registry.ts';
@@ -96,7 +96,7 @@ function argumentsOf(
   const named = given?.named ?? (decodeValue(kwargsText) as Readonly<Record<string, unknown>>);
   if (Object.keys(named).length === 0) return args;
   const parameters = parametersOf(call, options);
-  return parameters === undefined ? [...args, named] : placeArguments(args, named, parameters);
+  return parameters === undefined ? [...args, named] : bindArguments(args, named, parameters);
 }
 
 function retried({ options, stack }: RetryRequest, { options: own, module }: RegisteredTask): CallOutcome {

@@ -8,7 +8,7 @@ import { objectPath, type Resource } from '#io/kube/resource.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { Unusable } from '../../exit-code.ts';
 import { isSet, textOption, type Call } from '../call.ts';
-import { elsewhereHint, installedPlace } from '../installed-place.ts';
+import { elsewhereHint, findInstallNamespace } from '../installed-place.ts';
 import { outcomes } from '../outcome.ts';
 import { openBrowser } from './open-browser.ts';
 import { forwardPort } from './forward-port.ts';
@@ -74,7 +74,7 @@ async function accountToken({ cluster }: Call, name: string): Promise<string> {
 /** Finds the dashboard's Service. Whichever Service is returned receives the user's token. */
 async function findDashboard(call: Call): Promise<ObjectName> {
   const { cluster, signal } = call;
-  const { namespace } = await installedPlace(call);
+  const { namespace } = await findInstallNamespace(call);
   try {
     const scope = { resource: services, namespace, labelSelector: dashboardLabels };
     const [found] = (await listObjects<KubeObject>(cluster.client, scope, signal)).objects;

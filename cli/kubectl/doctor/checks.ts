@@ -6,7 +6,7 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import type { Call } from '../call.ts';
-import { elsewhereHint, installedPlace } from '../installed-place.ts';
+import { elsewhereHint, findInstallNamespace } from '../installed-place.ts';
 import type { Finding } from './finding.ts';
 
 type Checked = Omit<Finding, 'about'>;
@@ -39,7 +39,7 @@ const operatorLabels = 'app.kubernetes.io/name=arpeggio,app.kubernetes.io/compon
 
 export async function operatorRuns(call: Call): Promise<Checked> {
   const { cluster, signal } = call;
-  const { namespace, isAssumed } = await installedPlace(call);
+  const { namespace, isAssumed } = await findInstallNamespace(call);
   const scope = { resource: resources.pods, namespace, labelSelector: operatorLabels };
   const { objects } = await listObjects<Pod>(cluster.client, scope, signal);
   const ready = objects.filter(({ status }) =>

@@ -56,18 +56,18 @@ export async function objectFindings(call: Call): Promise<readonly Finding[]> {
     const runs = workflows(namespace)?.map((workflow) => runSeenOf(workflow, around));
     const seen = { ...around, runs, schedules: schedules(namespace), templates: templates(namespace) };
     const all = withFailedRuns(findTroubles(seen), workflows(namespace)?.flatMap(failureOf) ?? [], Date.now());
-    const place = isSet(call, 'allNamespaces') ? ` in ${namespace}` : '';
-    return [...fewFailures(all).map((each) => findingOf(each, place)), ...unknownMemoryLimits(around.queues, place)];
+    const namespaceSuffix = isSet(call, 'allNamespaces') ? ` in ${namespace}` : '';
+    return [...fewFailures(all).map((each) => findingOf(each, namespaceSuffix)), ...unknownMemoryLimits(around.queues, namespaceSuffix)];
   });
   return [...unread.toSorted((a, b) => a.about.localeCompare(b.about)), ...found];
 }
 
 /** Reports connections whose Redis memory limit is unknown, so that there will be no warning before Redis is full. */
-function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, place: string): readonly Finding[] {
+function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, namespaceSuffix: string): readonly Finding[] {
   return [...Map.groupBy(queues ?? [], ({ spec }) => spec.connection)].flatMap(([connection, own]): Finding[] => {
     const [memory] = own.flatMap((queue) => conditionOf(queue, 'RedisMemoryAvailable') ?? []);
     if (memory?.status !== 'Unknown') return [];
-    return [{ about: `connection ${connection}${place}`, state: 'Unknown', sentence: memory.message }];
+    return [{ about: `connection ${connection}${namespaceSuffix}`, state: 'Unknown', sentence: memory.message }];
   });
 }
 
@@ -96,13 +96,13 @@ function fewFailures(all: readonly Found[]): readonly Found[] {
   return [...all.slice(0, all.indexOf(first)), { ...first, why }];
 }
 
-function findingOf(found: Found, place: string): Finding {
+function findingOf(found: Found, namespaceSuffix: string): Finding {
   const { why, level, sufferers } = found;
   // The other causes that block a run are separate findings.
   const { others: _, ...own } = why;
   const state = why.cause === 'MaxRunning' ? 'Good' : level === undefined ? 'Bad' : 'Note';
   return {
-    about: nameOf(found) + place,
+    about: nameOf(found) + namespaceSuffix,
     state,
     ...own,
     ...(sufferers.length === 0 ? {} : { affects: sufferers.map(nameOf) }),

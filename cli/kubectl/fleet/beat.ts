@@ -21,8 +21,8 @@ export async function showBeat(call: Call): Promise<number> {
   if (printObjects(call, kinds.pool, { objects: pools, isOne: call.words.length === 1 })) return outcomes.Succeeded;
   const isEverywhere = isSet(call, 'allNamespaces');
   const rows = pools.flatMap((pool) => (pool.status?.beat?.entries ?? []).map((entry) => ({ ...entry, pool })));
-  const place = isEverywhere ? 'in this cluster' : `in namespace ${call.cluster.namespace}`;
-  if (pools.length === 0) call.terminal.err(`no WorkerPool ${place} has celery.beat\n`);
+  const scopeText = isEverywhere ? 'in this cluster' : `in namespace ${call.cluster.namespace}`;
+  if (pools.length === 0) call.terminal.err(`no WorkerPool ${scopeText} has celery.beat\n`);
   if (rows.length > 0)
     printTable(rows, isEverywhere ? [namespaceColumn, ...columns] : columns, {
       terminal: call.terminal,

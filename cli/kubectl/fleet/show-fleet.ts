@@ -28,8 +28,8 @@ export async function printFleet<T extends KubeObject>(
 ): Promise<number> {
   if (printObjects(call, resource, { objects, isOne: call.words.length === 1 })) return outcomes.Succeeded;
   const isEverywhere = isSet(call, 'allNamespaces');
-  const place = isEverywhere ? 'in this cluster' : `in namespace ${call.cluster.namespace}`;
-  if (objects.length === 0) call.terminal.err(`there are no ${resource.kind}s ${place}\n`);
+  const scopeText = isEverywhere ? 'in this cluster' : `in namespace ${call.cluster.namespace}`;
+  if (objects.length === 0) call.terminal.err(`there are no ${resource.kind}s ${scopeText}\n`);
   else {
     const around = byNamespace(await surroundingsOf(call, isEverywhere ? undefined : call.cluster.namespace));
     const columns = withNamespace(columnsOf(around, Date.now()), isEverywhere);

@@ -49,10 +49,10 @@ async function tellGone(call: Call, { workflow, choice, pods }: SeenLogs, kept: 
   );
   if (gone.length === 0) return false;
   const addressOf = await logAddresses(call, namespace);
-  const urls = new Map(gone.map((place) => [place.pod, addressOf(place)]));
+  const urls = new Map(gone.map((location) => [location.pod, addressOf(location)]));
   for (const [pod, url] of urls) {
-    const place = pod.includes('@') ? `${pod} is no worker of a pool` : `pod ${pod} is gone`;
-    terminal.err(`${plainLine(place)}${url === undefined ? '' : `; its log: ${plainLine(url)}`}\n`);
+    const location = pod.includes('@') ? `${pod} is no worker of a pool` : `pod ${pod} is gone`;
+    terminal.err(`${plainLine(location)}${url === undefined ? '' : `; its log: ${plainLine(url)}`}\n`);
   }
   const lacking = gone.filter(({ taskId }) => !kept.logs.some((log) => log.taskId === taskId));
   if (lacking.length > 0 && kept.trouble === undefined)

@@ -35,7 +35,7 @@ export function stepOf(taskId: string, { given }: WantedTasks): number | undefin
  * Matches where a client id may appear: as `task[id]` in Celery's lines, in the JSON of Node workers, or anywhere if it
  * is a UUID.
  */
-const idPlaces = /\w\[([^[\]]+)\]|"taskId":"([^"]+)"|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
+const clientIdPattern = /\w\[([^[\]]+)\]|"taskId":"([^"]+)"|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 
 const levels = ['debug', 'info', 'warn', 'error'] as const;
 
@@ -74,7 +74,7 @@ export class TaskLines {
   #givenIdIn(text: string): string | undefined {
     const { given } = this.#wanted;
     if (given === undefined) return undefined;
-    const candidates = [...text.matchAll(idPlaces)].map(([whole, inBrackets, inJson]) => inBrackets ?? inJson ?? whole);
+    const candidates = [...text.matchAll(clientIdPattern)].map(([whole, inBrackets, inJson]) => inBrackets ?? inJson ?? whole);
     return candidates.find((id) => given.has(id));
   }
 

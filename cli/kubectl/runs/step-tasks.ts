@@ -4,19 +4,19 @@ import { Unusable } from '../../exit-code.ts';
 import type { Call } from '../call.ts';
 import { taskPages, tasksOf, type TaskFields, type WorkflowTask } from './read-run.ts';
 
-interface Place {
+interface StepIdentity {
   readonly path: string;
   readonly name?: string;
   readonly task?: string;
 }
 
 /** A user may refer to a step by its name, its task or its path in the spec. */
-export function isCalled({ name, task, path }: Place, step: string): boolean {
+export function isCalled({ name, task, path }: StepIdentity, step: string): boolean {
   return name === step || task === step || path === step || path === `spec.${step}`;
 }
 
 /** Whether a task belongs to a status row: it is that row's task, or a member of its map. */
-export function isOfRow({ path }: Place, row: Place): boolean {
+export function isOfRow({ path }: StepIdentity, row: StepIdentity): boolean {
   return path === row.path || path.startsWith(`${row.path}.map`);
 }
 
@@ -24,7 +24,7 @@ export function isOfRow({ path }: Place, row: Place): boolean {
 export async function* stepTasks(call: Call, workflow: Workflow, step: string): AsyncGenerator<WorkflowTask> {
   const seen = new Set<string>();
   const paths = new Set<string>();
-  async function* select(fields: TaskFields, fits: (task: Place) => boolean): AsyncGenerator<WorkflowTask> {
+  async function* select(fields: TaskFields, fits: (task: StepIdentity) => boolean): AsyncGenerator<WorkflowTask> {
     for await (const page of taskPages(call, workflow, fields))
       for (const task of page.filter(fits)) {
         const key = `${task.step}/${task.member ?? 0}`;
@@ -51,7 +51,7 @@ function isSelectable(step: string): boolean {
 /** Builds the error for an unknown step, which lists some steps that exist. */
 export async function noSuchStep(call: Call, workflow: Workflow, step: string): Promise<Unusable> {
   const { steps = [], failures = [] } = workflow.status ?? {};
-  const known: readonly Place[] = [...failures, ...(await tasksOf(call, workflow)), ...steps];
+  const known: readonly StepIdentity[] = [...failures, ...(await tasksOf(call, workflow)), ...steps];
   const names = [...new Set(known.map(({ name, task, path }) => name ?? task ?? path))];
   const others = names.length === 0 ? 'none has begun' : `there are ${names.slice(0, 10).join(', ')}`;
   return new Unusable(`${workflow.metadata.name} has no step ${step}; ${others}`);

@@ -145,8 +145,8 @@ function printAll(call: Call, { resource, columns, what, none }: TaskView, items
   if (printObjects(call, resource, { objects: items })) return;
   const [isEverywhere, nowMs] = [isSet(call, 'allNamespaces'), Date.now()];
   if (items.length === 0) {
-    const place = isEverywhere ? 'in this cluster' : `in namespace ${cluster.namespace}`;
-    terminal.err(`${none ?? `no such ${what} are recorded ${place}; only workers of WorkerPools record theirs`}\n`);
+    const scope = isEverywhere ? 'in this cluster' : `in namespace ${cluster.namespace}`;
+    terminal.err(`${none ?? `no such ${what} are recorded ${scope}; only workers of WorkerPools record theirs`}\n`);
     return;
   }
   const shown = columns.map((column) => ({

@@ -2,7 +2,7 @@
 // Prints its position in the queue, or else its stored result.
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { aheadText, numberText, parkedText, placeText, waitText } from '#core/queue-contents/waiting/waiting-words.ts';
+import { aheadText, numberText, parkedText, positionText, waitText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import { whereElse } from '#core/why/why-unqueued-task.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
@@ -55,7 +55,7 @@ export function asAway(error: unknown): KubeError {
 export async function printNextAttempt(call: Call, { state, taskId }: TaskAttempt): Promise<void> {
   if (!['Retried', 'Lost', 'Requeued'].includes(state)) return;
   const waiting = await findWaiting(call, taskId);
-  if (typeof waiting === 'object') print(call, { Next: placeText(waiting) });
+  if (typeof waiting === 'object') print(call, { Next: positionText(waiting) });
   else if ((await readResult(call, taskId))?.state === 'REVOKED') print(call, { Next: 'none, it is REVOKED' });
 }
 
@@ -82,12 +82,12 @@ function factsOf(waiting: WaitingTask): Facts {
       Workflow: workflow,
       Queue: waiting.stray === undefined ? queue : `${queue}, which has no TaskQueue`,
     },
-    ...(parked === undefined ? placeFacts(waiting) : { Waits: parkedText(parked) }),
+    ...(parked === undefined ? positionDetails(waiting) : { Waits: parkedText(parked) }),
     ...{ Eta: eta, Expires: expires, Args: waiting.args, Kwargs: waiting.kwargs },
   };
 }
 
-function placeFacts(waiting: WaitingTask): Facts {
+function positionDetails(waiting: WaitingTask): Facts {
   const { taskId, queue, position, scheduled, expectedWaitSeconds: seconds } = waiting;
   return {
     ...{ Place: scheduled === true ? undefined : numberText(position), Ahead: aheadText(waiting) },

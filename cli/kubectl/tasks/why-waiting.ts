@@ -2,7 +2,7 @@
 // per-key details and the names of waiting tasks to the explanation of a run or queue.
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
-import { namesText, numberText, parkedText, placeText } from '#core/queue-contents/waiting/waiting-words.ts';
+import { namesText, numberText, parkedText, positionText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { holdOf, wayOutFor } from '#core/why/key-waits.ts';
@@ -78,7 +78,7 @@ export async function whyWithStep(call: Call, workflow: Workflow, around: Surrou
   if (typeof found !== 'object') return why;
   const heldTask = holdsUp(why) ? undefined : heldTaskOf(found);
   const held = heldTask && whyWorkflow(workflow, { ...around, heldTask });
-  const placed = { ...why, sentence: `${why.sentence}; ${found.task} ${placeText(found)}` };
+  const placed = { ...why, sentence: `${why.sentence}; ${found.task} ${positionText(found)}` };
   return together([held ?? placed, wayOutFor(found.parked)]);
 }
 

@@ -71,8 +71,8 @@ export function storeAnswers({ local, queues, clock, hasOwnTime, onSent }: Store
 function valueAnswers({ values, joins }: LocalEngine): Answers {
   return {
     putValue: ({ name, base64 }: { readonly name: string; readonly base64: string }) =>
-      values.put(placeOf(name), Buffer.from(base64, 'base64')),
-    getValue: async ({ name }: { readonly name: string }) => (await values.get(placeOf(name)))?.toString('base64'),
+      values.put(parseValueName(name), Buffer.from(base64, 'base64')),
+    getValue: async ({ name }: { readonly name: string }) => (await values.get(parseValueName(name)))?.toString('base64'),
     keptTexts: ({ run, fields }: { readonly run: string; readonly fields: readonly string[] }) =>
       joins.kept(run, fields),
     countJoined: ({ run, key, member, bytes }: Joined) => joins.count(run, key, member, bytes),
@@ -93,7 +93,7 @@ function chordAnswers({ chords }: LocalEngine): Answers {
   };
 }
 
-function placeOf(name: string): { readonly run: string; readonly digest: string } {
+function parseValueName(name: string): { readonly run: string; readonly digest: string } {
   const [run = '', digest = ''] = name.split('/');
   return { run, digest };
 }

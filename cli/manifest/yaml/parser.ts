@@ -20,7 +20,7 @@ type Pair = readonly [SyntaxNode, SyntaxNode];
  * The context of a node. `Value` is the value of a key in a block mapping, where the dashes of a list may be in the
  * key's column.
  */
-type NodePlace = 'Block' | 'Value' | 'Flow';
+type NodeContext = 'Block' | 'Value' | 'Flow';
 
 interface Properties {
   readonly anchor?: string | undefined;
@@ -58,13 +58,13 @@ class Parser {
     return kinds.includes(this.#next());
   }
 
-  #node(place: NodePlace): SyntaxNode {
+  #node(context: NodeContext): SyntaxNode {
     if (this.#next() === 'Alias') return this.#alias(this.#scanner.take());
     const first = this.#scanner.peek();
     const properties = this.#properties();
     this.#depth += 1;
     if (this.#depth > deepest) throw new Refused(first.start, `stands more than ${deepest} levels deep`);
-    const node = this.#content(place, properties);
+    const node = this.#content(context, properties);
     this.#depth -= 1;
     if (node !== undefined) return node;
     if (properties.anchor === undefined && properties.tag === undefined)
@@ -81,13 +81,13 @@ class Parser {
     return { anchor: anchor ?? (tag === undefined ? undefined : take('Anchor')), tag };
   }
 
-  #content(place: NodePlace, { anchor, tag }: Properties): SyntaxNode | undefined {
+  #content(context: NodeContext, { anchor, tag }: Properties): SyntaxNode | undefined {
     const { kind, start, text = '', isPlain = false } = this.#scanner.peek();
     if (kind === 'Scalar') {
       this.#scanner.take();
       return this.#named({ kind, start, text, isPlain, anchor, tag });
     }
-    return mayStand(kind, place) ? this.#collections[kind]?.(start, anchor) : undefined;
+    return mayStand(kind, context) ? this.#collections[kind]?.(start, anchor) : undefined;
   }
 
   readonly #collections: Partial<Record<TokenKind, (start: number, anchor: string | undefined) => SyntaxNode>> = {
@@ -216,9 +216,9 @@ class Parser {
   }
 }
 
-function mayStand(kind: TokenKind, place: NodePlace): boolean {
-  if (kind === 'BlockEntry') return place === 'Value';
-  return place !== 'Flow' || (kind !== 'BlockSequenceStart' && kind !== 'BlockMappingStart');
+function mayStand(kind: TokenKind, context: NodeContext): boolean {
+  if (kind === 'BlockEntry') return context === 'Value';
+  return context !== 'Flow' || (kind !== 'BlockSequenceStart' && kind !== 'BlockMappingStart');
 }
 
 function emptyScalar(start: number): SyntaxNode {

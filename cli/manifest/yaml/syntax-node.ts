@@ -6,13 +6,13 @@
  */
 export type SyntaxNode = SyntaxScalar | SyntaxSequence | SyntaxMapping | SyntaxAlias;
 
-interface Place {
+interface SyntaxNodeBase {
   readonly start: number;
   /** The name by which aliases refer to this node. */
   readonly anchor?: string | undefined;
 }
 
-export interface SyntaxScalar extends Place {
+export interface SyntaxScalar extends SyntaxNodeBase {
   readonly kind: 'Scalar';
   readonly text: string;
   readonly isPlain: boolean;
@@ -20,17 +20,17 @@ export interface SyntaxScalar extends Place {
   readonly tag?: string | undefined;
 }
 
-export interface SyntaxSequence extends Place {
+export interface SyntaxSequence extends SyntaxNodeBase {
   readonly kind: 'Sequence';
   readonly items: readonly SyntaxNode[];
 }
 
-export interface SyntaxMapping extends Place {
+export interface SyntaxMapping extends SyntaxNodeBase {
   readonly kind: 'Mapping';
   readonly pairs: readonly (readonly [key: SyntaxNode, value: SyntaxNode])[];
 }
 
-export interface SyntaxAlias extends Place {
+export interface SyntaxAlias extends SyntaxNodeBase {
   readonly kind: 'Alias';
   readonly name: string;
   /** The anchored node. It is still incomplete during parsing if the alias is nested inside it. */

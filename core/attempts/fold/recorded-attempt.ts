@@ -64,13 +64,13 @@ type Row = readonly [
  * state is stored as its index in `attemptStates`.
  */
 export function packAttempts(attempts: readonly EndedAttempt[]): string {
-  const places = new Map<string, number>();
+  const sourceIndexes = new Map<string, number>();
   const sources: Source[] = [];
   const rows = attempts.map((attempt): Row => {
     const { task, queue, at, id, retries, beganAtMs, error, untilMs, mergedInto } = attempt;
     const key = `${task}\n${queue}\n${at.pod}\n${at.revision}`;
-    const source = places.get(key) ?? sources.push([task, queue, at.pod, at.pool, at.revision, at.image]) - 1;
-    places.set(key, source);
+    const source = sourceIndexes.get(key) ?? sources.push([task, queue, at.pod, at.pool, at.revision, at.image]) - 1;
+    sourceIndexes.set(key, source);
     const [state, ranMs] = [attemptStates.indexOf(attempt.state), attempt.endedAtMs - beganAtMs];
     const wait = [attempt.waitedMs ?? null, Number(attempt.isWaitEstimated)] as const;
     const row = [source, id, state, retries, beganAtMs, ranMs, ...wait] as const;

@@ -60,10 +60,10 @@ function showBegun(attempt: BegunAttempt, at: AttemptPod, namespace: string): Om
  * running first), then scheduled ones (next due first), then ended ones (latest first).
  */
 export function orderOf({ state, startTime, dueTime, endTime, metadata }: TaskAttempt): string {
-  const place = `${metadata.namespace}/${metadata.name}`;
-  if (state === 'Running') return `0 ${startTime ?? ''} ${place}`;
-  if (state === 'Scheduled') return `1 ${dueTime ?? ''} ${place}`;
-  return `2 ${farMs - msOf(endTime ?? '')} ${place}`;
+  const fullName = `${metadata.namespace}/${metadata.name}`;
+  if (state === 'Running') return `0 ${startTime ?? ''} ${fullName}`;
+  if (state === 'Scheduled') return `1 ${dueTime ?? ''} ${fullName}`;
+  return `2 ${farMs - msOf(endTime ?? '')} ${fullName}`;
 }
 
 /**

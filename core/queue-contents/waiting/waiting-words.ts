@@ -78,13 +78,13 @@ export function aheadText({ ahead = [], position, scheduled, parked }: QueuedTas
  * Describes where a task waits: `waits at place 5,800 of TaskQueue default, behind 5,000 nap, 799 echo; it begins in
  * about 24m`.
  */
-export function placeText(task: QueuedTaskFields): string {
+export function positionText(task: QueuedTaskFields): string {
   const { queue, position, parked } = task;
   if (task.stray !== undefined) return `waits at place ${numberText(position)} of queue ${queue}`;
-  return parked === undefined ? placeInOrder(task) : `waits in TaskQueue ${queue} ${parkedText(parked)}`;
+  return parked === undefined ? fifoPositionText(task) : `waits in TaskQueue ${queue} ${parkedText(parked)}`;
 }
 
-function placeInOrder(task: QueuedTaskFields): string {
+function fifoPositionText(task: QueuedTaskFields): string {
   const { queue, position, scheduled, eta, expectedWaitSeconds: seconds } = task;
   const ahead = aheadText(task);
   const where =

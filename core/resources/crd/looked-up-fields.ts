@@ -20,9 +20,9 @@ const lookedUp: Readonly<Record<string, string>> = {
 
 /** Gives these fields of a shortened spec the first sentence of their description, and a pointer to the rest. */
 export function withLookedUpFields(spec: OpenApiSchema, path: string): OpenApiSchema {
-  return Object.entries(lookedUp).reduce((schema, [place, first]) => {
+  return Object.entries(lookedUp).reduce((schema, [nestedPath, first]) => {
     const field = first.split('.').reduce((each, name) => (each.items ?? each).properties?.[name] ?? {}, spec);
-    return describedAt(schema, place.split('.'), `${firstSentence(field)} See kubectl explain ${path}.${first}.`);
+    return describedAt(schema, nestedPath.split('.'), `${firstSentence(field)} See kubectl explain ${path}.${first}.`);
   }, spec);
 }
 

@@ -29,7 +29,7 @@ export function buildWorkflowSpecSchema(): OpenApiSchema {
   };
 }
 
-interface Place {
+interface UnrollContext {
   /** Levels of elements that remain to be unrolled below this point. */
   readonly levels: number;
   /** Whether the enclosing lists are short enough for CEL rules. */
@@ -47,41 +47,41 @@ interface Place {
 const longLists = ['group', 'header'];
 
 /** Replaces references to the element by its schema, down to the last unrolled level. */
-function unroll(schema: OpenApiSchema, element: OpenApiSchema, place: Place): OpenApiSchema {
-  if (isReference(schema)) return unrollReference(schema, element, place);
+function unroll(schema: OpenApiSchema, element: OpenApiSchema, context: UnrollContext): OpenApiSchema {
+  if (isReference(schema)) return unrollReference(schema, element, context);
   const { properties, items } = schema;
   return {
-    ...(place.words ? wordedText(schema) : schema),
-    ...(properties === undefined ? {} : { properties: unrollProperties(properties, element, place) }),
-    ...(items === undefined ? {} : { items: unroll(items, element, place) }),
+    ...(context.words ? wordedText(schema) : schema),
+    ...(properties === undefined ? {} : { properties: unrollProperties(properties, element, context) }),
+    ...(items === undefined ? {} : { items: unroll(items, element, context) }),
   };
 }
 
 function unrollProperties(
   properties: Readonly<Record<string, OpenApiSchema>>,
   element: OpenApiSchema,
-  place: Place,
+  context: UnrollContext,
 ): Record<string, OpenApiSchema> {
   return Object.fromEntries(
     Object.entries(properties).map(([key, property]) => {
-      const inner = unroll(property, element, placeIn(key, place));
-      if (isHandlers(key)) return [key, finishHandlers(inner, place)];
-      return [key, key === 'map' ? finishMap(inner, place) : inner];
+      const inner = unroll(property, element, contextFor(key, context));
+      if (isHandlers(key)) return [key, finishHandlers(inner, context)];
+      return [key, key === 'map' ? finishMap(inner, context) : inner];
     }),
   );
 }
 
-function placeIn(key: string, place: Place): Place {
-  if (longLists.includes(key)) return { ...place, rules: false, words: false };
+function contextFor(key: string, context: UnrollContext): UnrollContext {
+  if (longLists.includes(key)) return { ...context, rules: false, words: false };
   // Handlers here can be a list within a list, so their fields are too expensive for CEL rules.
-  return isHandlers(key) && !place.rules ? { ...place, words: false } : place;
+  return isHandlers(key) && !context.rules ? { ...context, words: false } : context;
 }
 
 /**
  * Adds the rules for fields that exclude each other. A map nested in `each` is left to the operator to validate, to
  * keep the CRD small.
  */
-function finishMap(map: OpenApiSchema, { rules }: Place): OpenApiSchema {
+function finishMap(map: OpenApiSchema, { rules }: UnrollContext): OpenApiSchema {
   if (map.properties === undefined) return map;
   const openMap = (field: OpenApiSchema, key: string) => (key === 'map' ? open(field.description ?? '') : field);
   const fields = mapProperties(map, (field, key) => (key === 'each' ? mapProperties(field, openMap) : field));
@@ -92,22 +92,22 @@ function finishMap(map: OpenApiSchema, { rules }: Place): OpenApiSchema {
  * Requires that a handler has exactly one kind. The last level has no schema for its handlers. The handlers of a member
  * are themselves on the last level, so the contents of their `retry` are left to the operator too.
  */
-function finishHandlers(list: OpenApiSchema, { levels }: Place): OpenApiSchema {
+function finishHandlers(list: OpenApiSchema, { levels }: UnrollContext): OpenApiSchema {
   if (list.items?.properties === undefined) return list;
   const openRetry = (field: OpenApiSchema, key: string) => (key === 'retry' ? open(field.description ?? '') : field);
   const items = levels === unrolledLevels ? list.items : mapProperties(list.items, openRetry);
   return { ...list, items: { ...items, ...oneOf(elementKinds) } };
 }
 
-function unrollReference({ description }: OpenApiSchema, element: OpenApiSchema, place: Place): OpenApiSchema {
-  const { levels } = place;
+function unrollReference({ description }: OpenApiSchema, element: OpenApiSchema, context: UnrollContext): OpenApiSchema {
+  const { levels } = context;
   if (levels === 0) return open(description ?? elementDescription);
   const fields = levels === 1 ? openInside(element) : element;
-  const inner = unroll(fields, element, { levels: levels - 1, rules: false, words: place.rules });
-  return { ...inner, description: description ?? elementDescription, ...checkOf(place) };
+  const inner = unroll(fields, element, { levels: levels - 1, rules: false, words: context.rules });
+  return { ...inner, description: description ?? elementDescription, ...checkOf(context) };
 }
 
-function checkOf({ rules }: Place): OpenApiSchema {
+function checkOf({ rules }: UnrollContext): OpenApiSchema {
   return rules ? { 'x-kubernetes-validations': [exactlyOneRule(elementKinds)] } : oneOf(elementKinds);
 }
 

@@ -16,7 +16,7 @@ export interface ParameterUse {
 }
 
 type ValueOf = (use: ParameterUse) => unknown;
-type Place = Omit<ParameterUse, 'name'>;
+type FieldLocation = Omit<ParameterUse, 'name'>;
 
 /**
  * Returns the spec with each placeholder replaced. Substituted values are not searched again. Throws RangeError for a
@@ -26,19 +26,19 @@ export function fillParameters(spec: unknown, valueOf: ValueOf): unknown {
   return fill(spec, { path: 'spec', field: 'spec' }, valueOf);
 }
 
-function fill(value: unknown, place: Place, valueOf: ValueOf): unknown {
+function fill(value: unknown, location: FieldLocation, valueOf: ValueOf): unknown {
   if (typeof value !== 'object' || value === null || isRawNumber(value)) return value;
-  if (Array.isArray(value)) return value.map((item, index) => fill(item, within(place, index), valueOf));
+  if (Array.isArray(value)) return value.map((item, index) => fill(item, within(location, index), valueOf));
   const entries = Object.entries(value);
   if (!Object.hasOwn(value, parameterKey))
-    return Object.fromEntries(entries.map(([key, item]) => [key, fill(item, within(place, key), valueOf)]));
+    return Object.fromEntries(entries.map(([key, item]) => [key, fill(item, within(location, key), valueOf)]));
   const name: unknown = Reflect.get(value, parameterKey);
-  const filled = valueOf({ ...place, name: typeof name === 'string' && entries.length === 1 ? name : undefined });
+  const filled = valueOf({ ...location, name: typeof name === 'string' && entries.length === 1 ? name : undefined });
   // A condition is CEL, which spells both booleans as JSON does.
-  return place.field === 'when' && typeof filled === 'boolean' ? String(filled) : filled;
+  return location.field === 'when' && typeof filled === 'boolean' ? String(filled) : filled;
 }
 
-function within({ path, field }: Place, key: string | number): Place {
+function within({ path, field }: FieldLocation, key: string | number): FieldLocation {
   if (field === undefined || payloadKeys.has(field)) return { path, field: undefined };
   return typeof key === 'number'
     ? { path: `${path}[${key}]`, field: `${field}[]` }

@@ -121,13 +121,13 @@ function grantPods(known: ReadonlyMap<string, Guess>, planning: Planning): Reado
     seen.present,
     nowMs,
   );
-  let places = mostGuesses - known.size;
+  let freeEntries = mostGuesses - known.size;
   for (const { work, guess, claim } of claims) {
     const missing = Math.min(spec.maxReplicas, Math.ceil(load.add(work) / spec.tasksPerPod)) - taken;
     // A prediction keeps its pods when the current demand dips. Otherwise pods would start and stop all the time.
     const pods = Math.max(claim === 'Start' ? missing : 0, Math.min(Math.max(missing, podsOf(guess)), spare()));
-    if (pods === 0 || (guess === undefined && places === 0)) continue;
-    if (guess === undefined) places -= 1;
+    if (pods === 0 || (guess === undefined && freeEntries === 0)) continue;
+    if (guess === undefined) freeEntries -= 1;
     grant(withPods(work, guess, { isKept: spare() >= pods, nowMs }), pods);
   }
   return granted;

@@ -9,7 +9,7 @@ import { lackOf, type Lack } from '../evaluate/run-again.ts';
 import { mostFetched } from '../evaluate/walk.ts';
 import type { Expansion, Recorded } from '../state/advance.ts';
 import { begunMapAt } from '../state/begun-map.ts';
-import { endOf, expandedOf, placeOfSlot, type ExpandedMap, type ExpandedMaps } from '../state/expanded-map.ts';
+import { endOf, expandedOf, stepMemberOfSlot, type ExpandedMap, type ExpandedMaps } from '../state/expanded-map.ts';
 import { encodeFailure, engineFailure, type Failure } from '../state/failure.ts';
 import { decodeGroups, Grouping, groupsInOrder } from '../state/item-groups.ts';
 import { memberCount } from '../state/items.ts';
@@ -54,7 +54,7 @@ export function beginMaps(
   const room = new Room(plan, state.maps);
   const [failed, lacks]: [Recorded[], Lack[]] = [[], []];
   for (const at of slots) {
-    const { step, member } = placeOfSlot(state.maps, at);
+    const { step, member } = stepMemberOfSlot(state.maps, at);
     const map = mapAt(plan, step);
     const count = itemCountOf(plan, state, map, member);
     const members = typeof count === 'number' ? membersOf(map, count, groupsOf(at, step)) : undefined;
@@ -147,7 +147,7 @@ class Room {
 
   #counted(): number {
     let members = this.#widthOf(-1);
-    for (const [at, { count }] of this.#before) members += count * this.#widthOf(placeOfSlot(this.#before, at).step);
+    for (const [at, { count }] of this.#before) members += count * this.#widthOf(stepMemberOfSlot(this.#before, at).step);
     return members;
   }
 }

@@ -60,7 +60,7 @@ function observationOf(
   stored: StoredResult,
   { resultBytes }: Pick<PayloadLimits, 'resultBytes'>,
 ): Observation | undefined {
-  const at = placeOf(fields, workerOf(stored));
+  const at = attemptFieldsOf(fields, workerOf(stored));
   switch (stored.status) {
     case 'SUCCESS':
       if (isLongerThan(stored.resultText, resultBytes))
@@ -79,7 +79,7 @@ function observationOf(
   }
 }
 
-function placeOf({ step, member, attempt }: TaskIdFields, worker: string | undefined) {
+function attemptFieldsOf({ step, member, attempt }: TaskIdFields, worker: string | undefined) {
   return worker === undefined ? { step, member, attempt } : { step, member, attempt, worker };
 }
 

@@ -10,7 +10,7 @@ import { failedAs, isOver } from '../evaluate/element-state.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import type { Recorded } from '../state/advance.ts';
 import { membersAt } from '../state/begun-map.ts';
-import { placeOfSlot, type StepMember } from '../state/expanded-map.ts';
+import { stepMemberOfSlot, type StepMember } from '../state/expanded-map.ts';
 import { encodeFailure, engineFailure } from '../state/failure.ts';
 import { givenUpSlot, isCalledOff } from '../state/given-up.ts';
 import { slotCount, slotOf } from '../state/layout.ts';
@@ -36,7 +36,7 @@ export function longListBy(plan: Plan, state: RunState, { at: own, slot, keep }:
   const length = keep.length + ', '.length;
   // Fast path: in most runs, the list would fit even if every slot had a result of this length.
   if (!tallies.has(state.items) && length * slotCount(plan, state.maps) <= listLimitOf(state)) return undefined;
-  const { step, member } = placeOfSlot(state.maps, own);
+  const { step, member } = stepMemberOfSlot(state.maps, own);
   const join = certainJoinsOf(plan).get(step);
   if (join === undefined) return undefined;
   const at = slotOf(plan, state.maps, join.list, member);
@@ -84,9 +84,9 @@ type View = Pick<RunView, 'plan' | 'state' | 'evaluation'>;
  */
 export function overflowRecord(view: View, { join, member, at }: LongList, nowTicks: number): Recorded | undefined {
   const { plan, state } = view;
-  const [list, place] = [stepAt(plan, join.list), { step: join.list, member }];
-  if (!isUnderWay(view, list, member) || isCalledOff(plan, state, place)) return undefined;
-  const [length, room] = [lengthWithin(plan, state, join, place), roomOf(join, listLimitOf(state))];
+  const [list, element] = [stepAt(plan, join.list), { step: join.list, member }];
+  if (!isUnderWay(view, list, member) || isCalledOff(plan, state, element)) return undefined;
+  const [length, room] = [lengthWithin(plan, state, join, element), roomOf(join, listLimitOf(state))];
   talliesOf(state).set(at, length);
   if (length <= room) return undefined;
   const size = `its results have ${length} bytes so far, and ${stepAt(plan, join.taker).path} can get ${room}`;

@@ -92,17 +92,17 @@ export interface Claim {
  * hold the same. So nobody occupies all workers with long tasks while others wait. What one does not need goes to the
  * others, and a remainder to those that come first in the list. No capacity is left over while anybody wants it.
  */
-export function shareFairly(places: number, claims: readonly Claim[]): readonly number[] {
+export function shareFairly(capacity: number, claims: readonly Claim[]): readonly number[] {
   const shareAt = (level: number, { held, wanted }: Claim): number => Math.min(wanted, Math.max(0, level - held));
   const sumAt = (level: number): number => claims.reduce((sum, claim) => sum + shareAt(level, claim), 0);
   // Binary search for the highest level to which the capacity can raise everybody.
-  let [level, tooHigh] = [0, Math.max(0, ...claims.map(({ held }) => held)) + places + 1];
+  let [level, tooHigh] = [0, Math.max(0, ...claims.map(({ held }) => held)) + capacity + 1];
   while (tooHigh - level > 1) {
     const middle = Math.floor((level + tooHigh) / 2);
-    if (sumAt(middle) <= places) level = middle;
+    if (sumAt(middle) <= capacity) level = middle;
     else tooHigh = middle;
   }
-  let left = places - sumAt(level);
+  let left = capacity - sumAt(level);
   return claims.map((claim) => {
     const share = shareAt(level, claim);
     const isNext = left > 0 && shareAt(level + 1, claim) > share;

@@ -15,13 +15,13 @@ export interface Items {
  * `Closed`, so they are not due and do not count as demand. Members start in order, so one that has started is never
  * among those.
  */
-export function admitInOrder(items: Items, places: number, look: (items: Items) => Fold): Fold {
+export function admitInOrder(items: Items, permits: number, look: (items: Items) => Fold): Fold {
   const { end, admission } = items;
-  if (admission !== 'Open' || places >= end - items.first) return look(items);
+  if (admission !== 'Open' || permits >= end - items.first) return look(items);
   const fold = newFold();
   let { first } = items;
-  while (first < end && fold.unfinished < places) {
-    const next = Math.min(end, first + places - fold.unfinished);
+  while (first < end && fold.unfinished < permits) {
+    const next = Math.min(end, first + permits - fold.unfinished);
     addFold(fold, look({ first, end: next, admission }));
     first = next;
   }

@@ -27,8 +27,8 @@ export function visitMap(walk: Walk, step: MapStep, { spot, admission, visit }: 
     slotOf: (member) => base + member * width,
     places: walk.givenUp === undefined ? step.maxParallel : undefined,
     isInner: step.map !== -1,
-    look: (within, first, end, places) =>
-      admitInOrder({ first, end, admission }, places, (items) =>
+    look: (within, first, end, permits) =>
+      admitInOrder({ first, end, admission }, permits, (items) =>
         visitItems(within, { step, expanded, spot, visit }, items),
       ),
   };

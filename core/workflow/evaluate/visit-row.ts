@@ -44,7 +44,7 @@ export function visitRow(walk: Walk, row: Row, admission: Admission): Fold {
   return fold;
 }
 
-interface Place {
+interface BlockRequest {
   readonly row: Row;
   readonly first: number;
   readonly admission: Admission;
@@ -55,7 +55,7 @@ interface Place {
  * Takes a block from the cache if it is still valid, and evaluates it otherwise. A block is not cached while something
  * in it has to change, be expanded, be fetched or run again.
  */
-function blockAt(walk: Walk, blocks: Blocks, { row, first, admission, places }: Place): Block {
+function blockAt(walk: Walk, blocks: Blocks, { row, first, admission, places }: BlockRequest): Block {
   const end = Math.min(row.count, first + blocks.members);
   const [from, to] = [row.slotOf(first), row.slotOf(end)];
   const known = blocks.evaluated.find(from, to);

@@ -7,7 +7,7 @@ import { givenIdOf } from './given-id.ts';
 /** A result as Celery stores it among `children`: its id and its parent, and the members if it is a group's. */
 type ResultTuple = readonly [readonly [id: string | null, parent: ResultTuple | null], readonly ResultTuple[] | null];
 
-interface Place {
+interface MemberContext {
   readonly plan: Plan;
   readonly member: number;
 }
@@ -56,7 +56,7 @@ export function isEmptyGroup(step: PlanStep): boolean {
 }
 
 /** The result of what is sent first: of a chain its first step, and of a chord its header, or its body if that is empty. */
-function firstOf(step: PlanStep, place: Place): ResultTuple | undefined {
+function firstOf(step: PlanStep, place: MemberContext): ResultTuple | undefined {
   const { plan } = place;
   if (step.kind === 'Chord')
     return step.header.length === 0
@@ -66,7 +66,7 @@ function firstOf(step: PlanStep, place: Place): ResultTuple | undefined {
   return first === undefined ? resultOf(step, place) : firstOf(stepAt(plan, first), place);
 }
 
-function resultOf(step: PlanStep, place: Place, parent: ResultTuple | null = null): ResultTuple | undefined {
+function resultOf(step: PlanStep, place: MemberContext, parent: ResultTuple | null = null): ResultTuple | undefined {
   const { plan, member } = place;
   switch (step.kind) {
     case 'Task': {
@@ -88,7 +88,7 @@ function resultOf(step: PlanStep, place: Place, parent: ResultTuple | null = nul
   }
 }
 
-function lastOf(steps: readonly number[], place: Place, parent: ResultTuple | null): ResultTuple | undefined {
+function lastOf(steps: readonly number[], place: MemberContext, parent: ResultTuple | null): ResultTuple | undefined {
   let last = parent;
   for (const index of steps) last = resultOf(stepAt(place.plan, index), place, last) ?? null;
   return last ?? undefined;
@@ -96,10 +96,10 @@ function lastOf(steps: readonly number[], place: Place, parent: ResultTuple | nu
 
 interface Member {
   readonly step: PlanStep;
-  readonly place: Place;
+  readonly place: MemberContext;
 }
 
-function membersOf(steps: readonly number[], place: Place): readonly Member[] {
+function membersOf(steps: readonly number[], place: MemberContext): readonly Member[] {
   return steps.map((index) => ({ step: stepAt(place.plan, index), place }));
 }
 

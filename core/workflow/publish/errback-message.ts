@@ -42,7 +42,7 @@ export function plainErrback(errback: Errback, { isForCelery }: { readonly isFor
 
 type CarrierCall = Pick<TaskMessageDraft, 'task' | 'argsText' | 'kwargsText'>;
 
-interface CarrierPlace {
+interface CarrierTarget {
   /** The task id under which the result store has the failure. */
   readonly storedId: string;
   readonly handlerId: string;
@@ -50,7 +50,7 @@ interface CarrierPlace {
 }
 
 /** Builds the call of the built-in Celery task that calls the errback (`core/celery/carrier.ts`). */
-export function carriedErrback(errback: Errback, { storedId, handlerId, queue }: CarrierPlace): CarrierCall {
+export function carriedErrback(errback: Errback, { storedId, handlerId, queue }: CarrierTarget): CarrierCall {
   const { plan, step, own, rootId } = errback;
   const { id, call } = toldOf(errback);
   const texts = encodeCarrier({

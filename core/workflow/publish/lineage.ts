@@ -4,7 +4,7 @@ import { isHandler, membersOf } from '#core/canvas/members.ts';
 import { sentMessageOf, stepAt, type MapStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { membersAt } from '../state/begun-map.ts';
-import { placeOfSlot, type StepMember } from '../state/expanded-map.ts';
+import { stepMemberOfSlot, type StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';
 import { hasEnded, slotStateAt, ticksAt } from '../state/slots.ts';
 
@@ -42,7 +42,7 @@ function lastOf(view: View, step: PlanStep, member: number): StepMember | undefi
     case 'Task': {
       // `member` may be that of an inner map.
       const slot = slotAt(view, { step: step.index, member });
-      return hasEnded(slotStateAt(view.state.slots, slot)) ? placeOfSlot(view.state.maps, slot) : undefined;
+      return hasEnded(slotStateAt(view.state.slots, slot)) ? stepMemberOfSlot(view.state.maps, slot) : undefined;
     }
     case 'Chain':
       return lastInOrder(view, step.members, member);

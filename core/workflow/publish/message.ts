@@ -68,12 +68,12 @@ export interface StoredFailure {
 }
 
 /** One attempt of one member of a step. */
-export interface AttemptPlace extends StepMember {
+export interface AttemptRef extends StepMember {
   readonly attempt: number;
 }
 
 /** Returns the encoded id of an attempt in the current round. */
-export function taskIdOf(run: Pick<RunIdentity, 'run48' | 'round'>, { step, member, attempt }: AttemptPlace): TaskId {
+export function taskIdOf(run: Pick<RunIdentity, 'run48' | 'round'>, { step, member, attempt }: AttemptRef): TaskId {
   return encodeTaskId({ run48: run.run48, round: run.round, step, member, attempt, kind: 'Message' });
 }
 
@@ -115,7 +115,7 @@ export function messageIdOf(
   return carried ? carrierIdOf(run, { ...at, attempt }) : taskIdOf(run, { ...at, attempt });
 }
 
-function carrierIdOf(run: RunIdentity, { step, member, attempt }: AttemptPlace): TaskId {
+function carrierIdOf(run: RunIdentity, { step, member, attempt }: AttemptRef): TaskId {
   return encodeTaskId({ run48: run.run48, round: run.round, step, member, attempt, kind: 'Carrier' });
 }
 
@@ -144,7 +144,7 @@ export function messageFor(
 ): StepMessage {
   const { step, member, call } = due;
   const { attempt } = readSlot(view.state.slots, slotOf(view.plan, view.state.maps, step.index, member));
-  const own: AttemptPlace = { step: step.index, member, attempt };
+  const own: AttemptRef = { step: step.index, member, attempt };
   const common = commonOf(run, view, due, form);
   if (call.form === 'Plain') return plain(taskIdOf(run, own), call.call, common, due.givenId);
   const { failed } = call;
@@ -236,7 +236,7 @@ function plain(id: TaskId, { task, args, kwargs }: Call, common: Common, givenId
 
 interface Carried {
   readonly errback: Errback;
-  readonly own: AttemptPlace;
+  readonly own: AttemptRef;
   readonly storedId: TaskId;
 }
 

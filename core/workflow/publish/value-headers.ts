@@ -14,7 +14,7 @@ export function valueHeadersOf(plan: Plan, step: TaskStep, call: Call): readonly
   const map = plan.steps[step.parent];
   const isList = map?.kind === 'Map' && map.chunk !== undefined && map.each === step.index;
   if (step.binary === true) headers.push([binaryHeader, stringifyJson({ isList })]);
-  if (step.stream === true) headers.push([streamHeader, stringifyJson(streamedPlaces(plan, step, call))]);
+  if (step.stream === true) headers.push([streamHeader, stringifyJson(streamedArguments(plan, step, call))]);
   return headers;
 }
 
@@ -42,7 +42,7 @@ const result = '[\t]';
  * Returns the positions and names of the streamed arguments: the input, unless it is unpacked, and each argument that
  * consists of one `$result`.
  */
-function streamedPlaces(plan: Plan, step: TaskStep, call: Call): readonly (number | string)[] {
+function streamedArguments(plan: Plan, step: TaskStep, call: Call): readonly (number | string)[] {
   const { input, args, kwargs, immutable, byMember } = step;
   const map = input.from === 'Item' ? plan.steps[input.map] : undefined;
   const hasInput = !immutable && input.from !== 'Nothing' && !(map?.kind === 'Map' && map.unpack);

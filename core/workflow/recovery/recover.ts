@@ -16,7 +16,7 @@ import {
   holderOf,
   isSameMember,
   mapsInOrder,
-  placeOfSlot,
+  stepMemberOfSlot,
   type ExpandedMap,
   type ExpandedMaps,
 } from '../state/expanded-map.ts';
@@ -125,7 +125,7 @@ function areApart(plan: Plan, maps: ExpandedMaps): boolean {
   let free = plan.steps.length;
   for (const slot of mapsInOrder(maps)) {
     const { base, count, width } = maps.get(slot) ?? { base: 0, count: 0, width: 0 };
-    const step = plan.steps[placeOfSlot(maps, slot).step];
+    const step = plan.steps[stepMemberOfSlot(maps, slot).step];
     if (step?.kind !== 'Map' || step.width !== width || base < free || step.map !== stepAround(maps, slot))
       return false;
     if (!fitsGroups(step, maps.get(slot))) return false;
@@ -141,7 +141,7 @@ function fitsGroups(step: MapStep, expanded: ExpandedMap | undefined): boolean {
 
 function stepAround(maps: ExpandedMaps, slot: number): number {
   const holder = holderOf(maps, slot);
-  return holder === undefined ? -1 : placeOfSlot(maps, holder).step;
+  return holder === undefined ? -1 : stepMemberOfSlot(maps, holder).step;
 }
 
 /** Marks slots of the stored run as ended if they had ended according to status. Only stored results are used. */

@@ -3,7 +3,7 @@
 // run's spec is gone.
 import { endedTaskId, hasGivenId, rootIdOf, taskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { StoredRun } from '../state/advance.ts';
-import { placeOfSlot } from '../state/expanded-map.ts';
+import { stepMemberOfSlot } from '../state/expanded-map.ts';
 import { keptField } from '../state/kept-field.ts';
 import { readSlot, slotBytes, slotStateAt, type Slot } from '../state/slots.ts';
 
@@ -64,7 +64,7 @@ export function resultsAtDeletion(run: EndedRun, hasClientOutcome: boolean): Res
   if (!tasks.some(({ slot }) => slot.given)) return { ids, readable: ids, duplicates: [] };
   // A further round resets the slots of failed tasks, but their first attempts have left results.
   const aliased = tasks.filter(({ slot }) => slot.given === true || head.round > 0);
-  const firstIds = aliased.map(({ at }) => taskIdOf({ run48, round: 0 }, { ...placeOfSlot(run.maps, at), attempt: 0 }));
+  const firstIds = aliased.map(({ at }) => taskIdOf({ run48, round: 0 }, { ...stepMemberOfSlot(run.maps, at), attempt: 0 }));
   const duplicates = new Set([rootId, ...aliased.map(({ id }) => id), ...firstIds]);
   // The outcome is stored last, and expires according to the settings of the client's app.
   const readable = [rootId, ...ids.filter((id) => !duplicates.has(id))];
@@ -82,7 +82,7 @@ function startedTasks(run: EndedRun): readonly { readonly at: number; readonly s
   for (let at = 0; at < run.slots.length / slotBytes; at += 1) {
     const slot = readSlot(run.slots, at);
     if (slot.state !== 'Waiting' && slot.state !== 'PassedOver')
-      tasks.push({ at, slot, id: endedTaskId(identity, placeOfSlot(run.maps, at), slot) });
+      tasks.push({ at, slot, id: endedTaskId(identity, stepMemberOfSlot(run.maps, at), slot) });
   }
   return tasks;
 }

@@ -134,7 +134,7 @@ export function slotIndexWithin(owner: OwningMap | undefined, { step, member }: 
 }
 
 /** Inverse of `slotOf`. A slot outside of every expanded map belongs to the step of the same number. */
-export function placeOfSlot(maps: ExpandedMaps, at: number): StepMember {
+export function stepMemberOfSlot(maps: ExpandedMaps, at: number): StepMember {
   const { step, member } = locate(maps, at);
   return { step, member };
 }

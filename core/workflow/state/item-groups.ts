@@ -63,7 +63,7 @@ export class Grouping {
   /** The indexes of the items, member after member. */
   readonly #order: Uint32Array;
   /** For each item, its position in `#order`, and its member. */
-  readonly #places: Uint32Array;
+  readonly #positions: Uint32Array;
   readonly #members: Uint32Array;
   /** Where each member begins in `#order`. */
   readonly #starts: number[] = [];
@@ -72,19 +72,19 @@ export class Grouping {
 
   constructor(groups: Uint16Array, chunk: number) {
     this.#order = new Uint32Array(groups.length);
-    this.#places = new Uint32Array(groups.length);
+    this.#positions = new Uint32Array(groups.length);
     this.#members = new Uint32Array(groups.length);
-    let place = 0;
+    let position = 0;
     for (let group = 0; group < groupCount; group += 1) {
-      const first = place;
+      const first = position;
       for (let item = groups.indexOf(group); item !== -1; item = groups.indexOf(group, item + 1)) {
-        if ((place - first) % chunk === 0) this.#starts.push(place);
-        this.#order[place] = item;
-        this.#places[item] = place;
+        if ((position - first) % chunk === 0) this.#starts.push(position);
+        this.#order[position] = item;
+        this.#positions[item] = position;
         this.#members[item] = this.#starts.length - 1;
-        place += 1;
+        position += 1;
       }
-      const rest = (place - first) % chunk;
+      const rest = (position - first) % chunk;
       if (rest > 0) this.shortMembers.push({ nth: this.#starts.length - 1, lacking: chunk - rest });
     }
   }
@@ -104,8 +104,8 @@ export class Grouping {
   }
 
   /** The position of an item in the concatenated lists of all members. */
-  placeOf(item: number): number {
-    return this.#places[item] ?? this.#order.length;
+  positionOf(item: number): number {
+    return this.#positions[item] ?? this.#order.length;
   }
 
   /** All items in the order of the list. */
@@ -113,7 +113,7 @@ export class Grouping {
     for (let [first, item] = [0, 1]; first < this.#order.length; item += 1) {
       const nth = this.#members[first] ?? 0;
       if (this.#members[item] === nth) continue;
-      yield { nth, from: this.placeOf(first) - (this.#starts[nth] ?? 0), count: item - first };
+      yield { nth, from: this.positionOf(first) - (this.#starts[nth] ?? 0), count: item - first };
       first = item;
     }
   }

@@ -20,7 +20,7 @@ export interface MapInput {
  * Locates the items of a map. For items that come from results, only positions are stored here: the texts belong to the
  * run, which may evict them to its store between uses.
  */
-export interface ItemPlaces {
+export interface ItemLocator {
   readonly count: number;
   item(index: number, input: MapInput): Found;
 }
@@ -40,17 +40,17 @@ export class NotAList extends Error {
  * Returns the items of a map whose spec has a list or a range. Throws `NotAList`, also for more items than a map may
  * have.
  */
-export function writtenItems(map: MapStep): ItemPlaces {
+export function writtenItems(map: MapStep): ItemLocator {
   const { over, path } = map;
   switch (over.from) {
     case 'List': {
       const { items } = over;
-      return placesOf(map, items.length, (index) => items[index] ?? missing(path, index));
+      return locatorOf(map, items.length, (index) => items[index] ?? missing(path, index));
     }
     case 'Range': {
       const { start, stop, step } = over;
       const count = Math.max(0, Math.ceil((stop - start) / step));
-      return placesOf(map, count, (index) => stringifyJson(start + index * step));
+      return locatorOf(map, count, (index) => stringifyJson(start + index * step));
     }
     case 'Input':
       throw new NotAList(`${path}: nothing was written to go over`);
@@ -58,7 +58,7 @@ export function writtenItems(map: MapStep): ItemPlaces {
 }
 
 /** The items of a list that arrived as one text. Throws `NotAList`. */
-export function itemsOfText(map: MapStep, text: JsonText | undefined): ItemPlaces {
+export function itemsOfText(map: MapStep, text: JsonText | undefined): ItemLocator {
   const { path } = map;
   const spans = text === undefined ? undefined : elementSpans(text);
   if (spans === undefined && namedListOf(map) !== undefined)
@@ -67,7 +67,7 @@ export function itemsOfText(map: MapStep, text: JsonText | undefined): ItemPlace
     const found = text === undefined ? 'nothing comes in' : 'what comes in is no list';
     throw new NotAList(`${path}: ${found}; give over or range, or let the step before return a list`);
   }
-  return placesOf(map, spans.length / 2, (index, input) => {
+  return locatorOf(map, spans.length / 2, (index, input) => {
     const whole = input.text();
     if (typeof whole !== 'string') return whole ?? missing(path, index);
     return whole.slice(spans[index * 2] ?? missing(path, index), spans[index * 2 + 1]) as JsonText;
@@ -75,8 +75,8 @@ export function itemsOfText(map: MapStep, text: JsonText | undefined): ItemPlace
 }
 
 /** `count` values, each of which is one item. Throws `NotAList`. */
-export function itemsOfMembers(map: MapStep, count: number): ItemPlaces {
-  return placesOf(map, count, (index, input) => {
+export function itemsOfMembers(map: MapStep, count: number): ItemLocator {
+  return locatorOf(map, count, (index, input) => {
     const value = input.member(index);
     return typeof value === 'string' ? (value.trim() as JsonText) : value;
   });
@@ -86,7 +86,7 @@ export function itemsOfMembers(map: MapStep, count: number): ItemPlaces {
  * The items of several lists, concatenated or in the order of `grouping`. `counts` has the length of each. Throws
  * `NotAList`.
  */
-export function itemsOfLists(map: MapStep, counts: readonly number[], grouping?: Grouping): ItemPlaces {
+export function itemsOfLists(map: MapStep, counts: readonly number[], grouping?: Grouping): ItemLocator {
   const ends = new Uint32Array(counts.length);
   counts.forEach((count, list) => (ends[list] = (ends[list - 1] ?? 0) + count));
   // Items are requested in order, so caching one parsed list for each group is enough.
@@ -100,11 +100,11 @@ export function itemsOfLists(map: MapStep, counts: readonly number[], grouping?:
     parsed.set(list, items);
     return items;
   };
-  return placesOf(map, ends.at(-1) ?? 0, (index, input) => {
-    const place = grouping?.placeOf(index) ?? index;
-    const list = listWith(ends, place);
+  return locatorOf(map, ends.at(-1) ?? 0, (index, input) => {
+    const position = grouping?.positionOf(index) ?? index;
+    const list = listWith(ends, position);
     const items = parsed.get(list) ?? parse(list, input);
-    return 'slots' in items ? items : (items[place - (ends[list - 1] ?? 0)] ?? missing(map.path, index));
+    return 'slots' in items ? items : (items[position - (ends[list - 1] ?? 0)] ?? missing(map.path, index));
   });
 }
 
@@ -119,7 +119,7 @@ function listWith(ends: Uint32Array, index: number): number {
   return from;
 }
 
-function placesOf({ path }: MapStep, count: number, item: ItemPlaces['item']): ItemPlaces {
+function locatorOf({ path }: MapStep, count: number, item: ItemLocator['item']): ItemLocator {
   if (count <= limits.mapItems) return { count, item };
   throw new NotAList(`${path}: ${count} items; a map takes at most ${limits.mapItems}, so split the list`);
 }

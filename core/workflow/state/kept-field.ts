@@ -4,20 +4,20 @@ import {
   holderOf,
   isInnerMap,
   owningMap,
-  placeOfSlot,
+  stepMemberOfSlot,
   slotIndexWithin,
   type ExpandedMaps,
   type StepMember,
 } from './expanded-map.ts';
 
 /** Returns the two numbers of a slot's field. Within an inner map they are the slot index and 0, as outside maps. */
-export function keptPlace(maps: ExpandedMaps, slot: number): StepMember {
-  return isInnerMap(maps, holderOf(maps, slot) ?? -1) ? { step: slot, member: 0 } : placeOfSlot(maps, slot);
+export function retainedFieldParts(maps: ExpandedMaps, slot: number): StepMember {
+  return isInnerMap(maps, holderOf(maps, slot) ?? -1) ? { step: slot, member: 0 } : stepMemberOfSlot(maps, slot);
 }
 
 /** The format must not change, because workers read these fields too (`core/celery/list-parts.ts`). */
 export function keptField(maps: ExpandedMaps, slot: number): string {
-  const { step, member } = keptPlace(maps, slot);
+  const { step, member } = retainedFieldParts(maps, slot);
   return `${step}:${member}`;
 }
 

@@ -158,9 +158,9 @@ function unpackStretch(numbers: UnpackedNumbers, codes: Uint16Array, palette: re
   const bytes = numbers.takeBytes(Math.ceil((codes.length * width) / bitsOfByte));
   for (let at = 0; at < codes.length; at += 1) {
     const bit = at * width;
-    const place = Math.floor((bytes[Math.floor(bit / bitsOfByte)] ?? 0) / 2 ** (bit % bitsOfByte)) % 2 ** width;
-    const code = palette[place];
-    if (code === undefined) throw new UnpackError(`kind ${place} of ${palette.length}`);
+    const paletteIndex = Math.floor((bytes[Math.floor(bit / bitsOfByte)] ?? 0) / 2 ** (bit % bitsOfByte)) % 2 ** width;
+    const code = palette[paletteIndex];
+    if (code === undefined) throw new UnpackError(`kind ${paletteIndex} of ${palette.length}`);
     codes[at] = code;
   }
 }

@@ -1,7 +1,7 @@
 // The in-memory state of a live run, on which the engine decides: the state slot of each task, the retained results and
 // failures, and the layout of its maps.
 import type { Cancelled } from './advance.ts';
-import type { ItemPlaces } from './items.ts';
+import type { ItemLocator } from './items.ts';
 import type { KeptText } from './left-texts.ts';
 import type { Slots } from './slots.ts';
 import type { ExpandedMaps } from './expanded-map.ts';
@@ -25,7 +25,7 @@ export interface RunState {
   /**
    * Cache of the items of maps, by the slot of the map. They can be derived from the other fields, but that is slow.
    */
-  readonly items: Map<number, ItemPlaces>;
+  readonly items: Map<number, ItemLocator>;
   /** Cache of the slots of elements whose condition was true. */
   readonly admitted: Set<number>;
   /** Maximum length of a list of results, in characters. Default `limits.listBytes`. */

@@ -7,7 +7,7 @@ import { memberOffset, type ExpandedMaps } from '../state/expanded-map.ts';
 /** A sequence of tasks with a time limit, in the order of their slots. */
 export interface BoundedRow {
   readonly count: number;
-  readonly placeOf: (ordinal: number) => { readonly step: TaskStep; readonly member: number; readonly at: number };
+  readonly taskAt: (ordinal: number) => { readonly step: TaskStep; readonly member: number; readonly at: number };
 }
 
 /** The tasks of a row from `first` up to, not including, `end`. */
@@ -27,12 +27,12 @@ export function boundedRows(plan: Plan, maps: ExpandedMaps): readonly BoundedRow
       return { count, placeOf: (nth: number) => ({ step, member: memberAt(begun, nth), at: firstAt + nth * width }) };
     }),
   );
-  const placeOf = (ordinal: number) => {
+  const taskAt = (ordinal: number) => {
     const step = literal[ordinal];
     if (step === undefined) throw new RangeError(`${ordinal} is none of ${literal.length} bounded tasks`);
     return { step, member: 0, at: step.index };
   };
-  return [{ count: literal.length, placeOf }, ...rows];
+  return [{ count: literal.length, taskAt }, ...rows];
 }
 
 interface BoundedSteps {

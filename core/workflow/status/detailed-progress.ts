@@ -2,7 +2,7 @@ import type { Reports } from '../decide/observation.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { readSlot } from '../state/slots.ts';
 import type { Summary } from './summary.ts';
-import { placeOfSlot } from '../state/expanded-map.ts';
+import { stepMemberOfSlot } from '../state/expanded-map.ts';
 
 /**
  * Formats a Workflow's `status.detailedProgress`, such as `3/8 40%`: how many of all tasks are finished, and the mean
@@ -27,5 +27,5 @@ export function detailedProgress(
 function isRunning({ plan, state, evaluation }: RunView, at: number, attempt: number): boolean {
   const slot = readSlot(state.slots, at);
   if (slot.state !== 'Running' || slot.attempt !== attempt || evaluation.states[at] !== 'Active') return false;
-  return plan.steps[placeOfSlot(state.maps, at).step]?.role === 'Member';
+  return plan.steps[stepMemberOfSlot(state.maps, at).step]?.role === 'Member';
 }

@@ -23,7 +23,7 @@ export function endedChainsText({ plan, state, evaluation }: RunView): string | 
     const did = isCleared(rest, member) ? 'ended its chain' : isCleared(links, member) ? 'cleared its callbacks' : '';
     if (did === '') return;
     count += 1;
-    first ??= `task ${step.task} (${placeOf(step, member)}) ${did}`;
+    first ??= `task ${step.task} (${formatPath(step, member)}) ${did}`;
   });
   return first === undefined || count === 1 ? first : `${first}, and so did ${count - 1} more`;
 }
@@ -32,6 +32,6 @@ function hasUnconditional(plan: Plan, steps: readonly number[]): boolean {
   return steps.some((step) => stepAt(plan, step).when === undefined);
 }
 
-function placeOf({ path, map }: PlanStep, member: number): string {
+function formatPath({ path, map }: PlanStep, member: number): string {
   return map === -1 ? path : `${path}, member ${member}`;
 }

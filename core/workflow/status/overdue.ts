@@ -63,7 +63,7 @@ interface Found extends Bounds {
 function boundsAt(view: RunView, part: PartOfRow, nowTicks: number): Found {
   const { state, blocks } = view;
   const { row, first, end } = part;
-  const [from, to] = [row.placeOf(first).at, row.placeOf(end - 1).at + 1];
+  const [from, to] = [row.taskAt(first).at, row.taskAt(end - 1).at + 1];
   const known = blocks?.bounds.find(from, to);
   if (known !== undefined && holds(known, state, nowTicks)) return known;
   const { overdue, ...bounds } = lookAt(part, view, nowTicks);
@@ -82,7 +82,7 @@ function lookAt({ row, first, end }: PartOfRow, view: RunView, nowTicks: number)
   let nextTicks = Infinity;
   let nextDue = Infinity;
   for (let ordinal = first; ordinal < end; ordinal += 1) {
-    const { step, member, at } = row.placeOf(ordinal);
+    const { step, member, at } = row.taskAt(ordinal);
     const slot = readSlot(state.slots, at);
     const isScheduled = slot.state === 'Scheduled';
     const isHeld = isScheduled && slot.atTicks <= nowTicks;

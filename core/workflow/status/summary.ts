@@ -118,7 +118,7 @@ export function summarise(run: RunIdentity, view: ShownView, reports: Reports): 
     failures: [...tally.givenUp, ...tally.failures]
       .slice(0, limits.statusFailures)
       .map((each) => failureRow(run, view, each)),
-    notStopped: tally.cancelled.filter((each) => isUnstoppable(view, each)).map((each) => placeOf(run, view, each)),
+    notStopped: tally.cancelled.filter((each) => isUnstoppable(view, each)).map((each) => taskFieldsOf(run, view, each)),
     handlers: handlerRows(run, view, failedHandlers),
     ...defined({ failedHandler: failedHandlerText(failedHandlers), endedChains: endedChainsText(view) }),
     ...(why === undefined ? {} : { why: failureRow(run, view, why) }),
@@ -207,12 +207,12 @@ function countOrNone(members: () => number): number {
 }
 
 function failureRow(run: RunIdentity, view: ShownView, { step, member, at }: FailedSlot): StepFailure {
-  const place = { step: step.index, member };
+  const stepMember = { step: step.index, member };
   return {
-    ...(step.kind === 'Task' ? placeOf(run, view, { step, member, at }) : elementPlace({ step, member })),
+    ...(step.kind === 'Task' ? taskFieldsOf(run, view, { step, member, at }) : elementFieldsOf({ step, member })),
     ...(step.kind === 'Task' ? attemptOf(view, at) : {}),
     ...(step.map === -1 ? {} : itemsAt(view, step, member)),
-    ...shownError(failureAt(view, place), view),
+    ...shownError(failureAt(view, stepMember), view),
   };
 }
 
@@ -230,21 +230,21 @@ export function itemsAt(
   const { plan, state } = view;
   const map = mapAt(plan, step.map);
   const item = firstItemOf(view, map, member);
-  const place = { item, ...itemPathOf(view, { step: step.index, member }) };
-  if (map.chunk === undefined) return place;
-  return { ...place, items: countOrNone(() => itemsOfMember(plan, state, map, member)) || map.chunk };
+  const fields = { item, ...itemPathOf(view, { step: step.index, member }) };
+  if (map.chunk === undefined) return fields;
+  return { ...fields, items: countOrNone(() => itemsOfMember(plan, state, map, member)) || map.chunk };
 }
 
 function isUnstoppable(view: RunView, { step, member }: TaskSlot): boolean {
   return readError(failureAt(view, { step: step.index, member }).exc).type === 'Unstoppable';
 }
 
-function placeOf(run: RunIdentity, { plan, state }: RunView, { step, member, at }: TaskSlot): NotStopped {
+function taskFieldsOf(run: RunIdentity, { plan, state }: RunView, { step, member, at }: TaskSlot): NotStopped {
   const taskId = shownIdOf(run, plan, { step: step.index, member }, readSlot(state.slots, at));
-  return { ...elementPlace({ step, member }), task: step.task, taskId };
+  return { ...elementFieldsOf({ step, member }), task: step.task, taskId };
 }
 
-function elementPlace({ step, member }: Pick<FailedSlot, 'step' | 'member'>) {
+function elementFieldsOf({ step, member }: Pick<FailedSlot, 'step' | 'member'>) {
   return { step: step.index, path: step.path, ...nameOf(step), ...(step.map === -1 ? {} : { member }) };
 }
 

@@ -11,7 +11,7 @@ import type { RunView } from '../evaluate/run-view.ts';
 import { isInFlight, readSlot, slotStateAt, type SlotState } from '../state/slots.ts';
 import { queuedMember, slotsOfMap } from './slots-for-workers.ts';
 import type { Summary } from './summary.ts';
-import { hasInnerMaps, placeOfSlot } from '../state/expanded-map.ts';
+import { hasInnerMaps, stepMemberOfSlot } from '../state/expanded-map.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 
 /** The location of a task, as far as it is known. */
@@ -32,7 +32,7 @@ type Rows = Pick<Summary, 'steps' | 'failures' | 'notStopped' | 'handlers'>;
 /** Adds queue, pool and worker to the rows of a status. `shown` is the status that was written last. */
 export function withWhereabouts(rows: Rows, source: WhereSource, shown: WorkflowStatus | undefined): Rows {
   const before = new Map(shown?.steps?.map((row) => [row.taskId, row]));
-  const placeOfHandler = handlerPlaces(source.view, rows.handlers);
+  const handlerSteps = handlerStepsByPath(source.view, rows.handlers);
   const of = ({ step, member = 0 }: Partial<StepMember> & { readonly step: number }): Whereabouts =>
     whereaboutsOf(source, { step, member });
   return {
@@ -47,25 +47,25 @@ export function withWhereabouts(rows: Rows, source: WhereSource, shown: Workflow
     failures: rows.failures.map((row) => ({ ...row, ...of(row) })),
     notStopped: rows.notStopped.map((row) => ({ ...row, ...of(row) })),
     handlers: rows.handlers.map((row) => {
-      const step = placeOfHandler.get(row.path);
+      const step = handlerSteps.get(row.path);
       return step === undefined ? row : { ...row, ...of({ ...row, step }) };
     }),
   };
 }
 
-function handlerPlaces({ plan }: RunView, handlers: readonly HandlerStatus[]): ReadonlyMap<string, number> {
+function handlerStepsByPath({ plan }: RunView, handlers: readonly HandlerStatus[]): ReadonlyMap<string, number> {
   if (handlers.length === 0) return new Map();
   return new Map(plan.steps.flatMap(({ role, path, index }) => (role === 'Member' ? [] : [[path, index]])));
 }
 
-function whereaboutsOf(source: WhereSource, place: StepMember): Whereabouts {
+function whereaboutsOf(source: WhereSource, stepMember: StepMember): Whereabouts {
   const { plan, state, evaluation } = source.view;
-  const at = slotOf(plan, state.maps, place.step, place.member);
+  const at = slotOf(plan, state.maps, stepMember.step, stepMember.member);
   const slot = readSlot(state.slots, at);
   const isActive = evaluation.states[at] === 'Active';
-  if (stepAt(plan, place.step).kind === 'Map') return isActive ? whereaboutsOfMap(source, place.step) : {};
+  if (stepAt(plan, stepMember.step).kind === 'Map') return isActive ? whereaboutsOfMap(source, stepMember.step) : {};
   const wasSent = slot.state !== 'Waiting' && !withoutQueue.has(slot.state);
-  return { ...queueAt(source, isActive || wasSent ? at : undefined), ...workerAt(source, place, at) };
+  return { ...queueAt(source, isActive || wasSent ? at : undefined), ...workerAt(source, stepMember, at) };
 }
 
 /** The members of a map may pass through several queues. The one in which a task is waiting is the most informative. */
@@ -83,7 +83,7 @@ function firstDueOf({ plan, state, evaluation }: RunView, map: number): number |
   const step = stepAt(plan, map);
   if (step.kind !== 'Map' || !hasInnerMaps(state.maps)) return state.maps.get(map)?.base;
   const isWithin = (index: number): boolean => index > map && index <= map + step.width;
-  return evaluation.due.find((at) => isWithin(placeOfSlot(state.maps, at).step));
+  return evaluation.due.find((at) => isWithin(stepMemberOfSlot(state.maps, at).step));
 }
 
 /**
@@ -101,8 +101,8 @@ function lastOfMap(source: WhereSource, map: number): Pick<StepStatus, 'member' 
     }
   }
   if (last === undefined) return {};
-  const place = placeOfSlot(state.maps, last);
-  return { member: place.member, ...workerAt(source, place, last) };
+  const stepMember = stepMemberOfSlot(state.maps, last);
+  return { member: stepMember.member, ...workerAt(source, stepMember, last) };
 }
 
 /** States in which no queue is shown: the task was never sent, or it succeeded and its queue no longer matters. */
@@ -114,10 +114,10 @@ function queueAt({ queueOf }: WhereSource, slot: number | undefined): Pick<Where
 
 const failed: ReadonlySet<SlotState> = new Set(['Failed', 'Continued', 'Cancelled', 'Lost']);
 
-function workerAt({ view, workers }: WhereSource, place: StepMember, at: number): Pick<Whereabouts, 'pool' | 'worker'> {
+function workerAt({ view, workers }: WhereSource, stepMember: StepMember, at: number): Pick<Whereabouts, 'pool' | 'worker'> {
   const { state, attempt } = readSlot(view.state.slots, at);
   const heard = workers?.get(at);
-  const said = failed.has(state) ? failureAt(view, place).worker : undefined;
+  const said = failed.has(state) ? failureAt(view, stepMember).worker : undefined;
   const worker = said ?? (heard?.attempt === attempt ? heard.worker : undefined);
   return worker === undefined ? {} : shownWorker(worker);
 }

@@ -2,7 +2,7 @@
 // fields in which the run retains the results, and the worker reads them from Redis itself.
 import { rangeText, type Stretch } from '#core/celery/list-parts.ts';
 import type { ExpandedMaps } from '../state/expanded-map.ts';
-import { keptPlace } from '../state/kept-field.ts';
+import { retainedFieldParts } from '../state/kept-field.ts';
 import type { Found } from '../state/left-texts.ts';
 import type { BoundedList } from './bounded-list.ts';
 
@@ -27,7 +27,7 @@ export class RangedList {
 
   /** Adds the result of this length that the run retains for a slot, or `only` some of its items. */
   addKept(slot: number, length: number, only?: Stretch): void {
-    const { step, member } = keptPlace(this.#maps, slot);
+    const { step, member } = retainedFieldParts(this.#maps, slot);
     this.#length += length;
     if (only === undefined && this.#length <= most.length && this.#extend(step, member)) return;
     this.#close();

@@ -11,7 +11,7 @@ import {
   itemsOfMembers,
   itemsOfText,
   writtenItems,
-  type ItemPlaces,
+  type ItemLocator,
   type Items,
   type MapInput,
 } from '../state/items.ts';
@@ -161,8 +161,8 @@ export function itemsOfMember(plan: Plan, state: RunState, map: MapStep, member:
  */
 export function itemsOfMap(plan: Plan, state: RunState, map: MapStep, member: number): Items {
   const slot = slotOf(plan, state.maps, map.index, member);
-  const places = state.items.get(slot) ?? placesOf(plan, state, map, { slot, member });
-  state.items.set(slot, places);
+  const locator = state.items.get(slot) ?? locateItems(plan, state, map, { slot, member });
+  state.items.set(slot, locator);
   const at = { step: map.index, member };
   const named = namedListOf(map);
   let made: MadeList | undefined;
@@ -174,15 +174,15 @@ export function itemsOfMap(plan: Plan, state: RunState, map: MapStep, member: nu
       return listedValue(plan, state, made.at(index));
     },
   };
-  return { count: places.count, item: (index) => places.item(index, input) };
+  return { count: locator.count, item: (index) => locator.item(index, input) };
 }
 
-function placesOf(
+function locateItems(
   plan: Plan,
   state: RunState,
   map: MapStep,
   { slot, member }: { slot: number; member: number },
-): ItemPlaces {
+): ItemLocator {
   if (map.over.from !== 'Input') return writtenItems(map);
   const at = { step: map.index, member };
   const { named } = map.over;

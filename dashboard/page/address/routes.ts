@@ -45,7 +45,7 @@ export type Parameters<Name extends PageName = PageName> = Readonly<
 export type Query = Readonly<Record<string, string>>;
 
 /** A page, with the path parameters and query of its URL. */
-export type Place = {
+export type Route = {
   readonly [Name in PageName]: {
     readonly page: Name;
     readonly parameters: Parameters<Name>;
@@ -53,18 +53,18 @@ export type Place = {
   };
 }[PageName];
 
-export type PlaceOf<Name extends PageName> = Extract<Place, { readonly page: Name }>;
+export type RouteOf<Name extends PageName> = Extract<Route, { readonly page: Name }>;
 
-const home: Place = { page: 'overview', parameters: {}, query: {} };
+const home: Route = { page: 'overview', parameters: {}, query: {} };
 
 /** Parses a URL fragment. An unknown path leads to the overview. */
-export function placeOf(hash: string): Place {
+export function parseRoute(hash: string): Route {
   const [path = '', search = ''] = hash.replace(/^#\/?/, '').split('?', 2);
   const query = Object.fromEntries(new URLSearchParams(search));
   const words = path.split('/').map(decoded);
   for (const [page, pattern] of Object.entries(patterns)) {
     const parameters = match(pattern.split('/'), words);
-    if (parameters !== undefined) return { page, parameters, query } as Place;
+    if (parameters !== undefined) return { page, parameters, query } as Route;
   }
   return { ...home, query };
 }
@@ -101,6 +101,6 @@ export function addressOf<Name extends PageName>(page: Name, parameters: Paramet
 }
 
 /** The URL of the same page with some query values changed. */
-export function addressWith(place: Place, changes: Query): string {
-  return addressOf(place.page, place.parameters as Parameters, { ...place.query, ...changes });
+export function addressWith(route: Route, changes: Query): string {
+  return addressOf(route.page, route.parameters as Parameters, { ...route.query, ...changes });
 }

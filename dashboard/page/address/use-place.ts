@@ -1,6 +1,6 @@
 // React access to the current route, which is stored in the URL fragment.
 import { useMemo, useSyncExternalStore } from 'react';
-import { addressWith, placeOf, type Place, type Query } from './routes.ts';
+import { addressWith, parseRoute, type Route, type Query } from './routes.ts';
 
 function subscribe(tell: () => void): () => void {
   window.addEventListener('hashchange', tell);
@@ -12,13 +12,13 @@ function subscribe(tell: () => void): () => void {
 }
 
 /** Returns the current route. Re-renders when a link or the browser's back and forward buttons change it. */
-export function usePlace(): Place {
+export function useRoute(): Route {
   const hash = useSyncExternalStore(subscribe, () => location.hash);
-  return useMemo(() => placeOf(hash), [hash]);
+  return useMemo(() => parseRoute(hash), [hash]);
 }
 
 /** Changes the URL's query without adding a history entry. Used for filters that change on every keystroke. */
-export function replaceQuery(place: Place, changes: Query): void {
-  history.replaceState(null, '', addressWith(place, changes));
+export function replaceQuery(route: Route, changes: Query): void {
+  history.replaceState(null, '', addressWith(route, changes));
   window.dispatchEvent(new PopStateEvent('popstate'));
 }

@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import type { PoolPoint, QueuePoint } from '#core/resources/queue-contents/trend.ts';
 import { minuteMs } from '#core/trends/trend-text.ts';
-import type { PlaceOf } from '../address/routes.ts';
+import type { RouteOf } from '../address/routes.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useMinute } from '../connection/use-now.ts';
 import { useRemote } from '../connection/use-remote.ts';
@@ -68,7 +68,7 @@ const spans = [
 const REFRESH_MS = 20_000;
 
 /** The charts for the queue or pool in the route, with a selector for the time range. */
-export function TrendCharts({ place }: { readonly place: PlaceOf<'queue' | 'pool'> }) {
+export function TrendCharts({ place }: { readonly place: RouteOf<'queue' | 'pool'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath(`${place.page}trends`, namespace, name);
   const { value, problem } = useRemote(path, (signal) => readJson<{ points: readonly Point[] }>(path, signal), {

@@ -77,10 +77,10 @@ interface StepTitleProps {
 
 /** Names a step as the graph does. Its path in the spec distinguishes several calls of the same task. */
 function StepTitle({ step, task, element }: StepTitleProps) {
-  const place = element?.path ?? `step ${step}`;
+  const stepPath = element?.path ?? `step ${step}`;
   return (
     <>
-      {element?.name ?? task} <span className="costs-place faint">{element?.name === undefined ? place : task}</span>
+      {element?.name ?? task} <span className="costs-place faint">{element?.name === undefined ? stepPath : task}</span>
     </>
   );
 }

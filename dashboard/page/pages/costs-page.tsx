@@ -2,7 +2,7 @@
 // plain tasks and idle time.
 import { Fragment } from 'react';
 import { costParts } from '#core/cost/charges.ts';
-import type { Place } from '../address/routes.ts';
+import type { Route } from '../address/routes.ts';
 import { CostTable, type CostRow } from '../cost/cost-table.tsx';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { Notice } from '../parts/notice.tsx';
@@ -24,7 +24,7 @@ const units = [
   ['slotSeconds', 'Slots'],
 ] as const;
 
-export function CostsPage({ place }: { readonly place: Place }) {
+export function CostsPage({ place }: { readonly place: Route }) {
   const { since = '720h' } = place.query;
   const list = useTaskList('poolcosts', { selector: selectorOf({ since }), everyMs: REFRESH_MS });
   return (

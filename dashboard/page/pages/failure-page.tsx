@@ -1,7 +1,7 @@
 // The dashboard page for one failure group, which is all failures of a task with the same kind of error. It shows
 // counts, the latest traceback and log, and recent attempts.
 import { KeptMessages } from '../actions/kept-messages.tsx';
-import { addressOf, type PlaceOf } from '../address/routes.ts';
+import { addressOf, type RouteOf } from '../address/routes.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Ago } from '../parts/ago.tsx';
@@ -14,7 +14,7 @@ import { countWords } from '../text/counts.ts';
 import { Evidence } from '../workflow/evidence.tsx';
 
 /** Loads the group once and does not poll, so that a traceback does not change while the user reads it. */
-export function FailurePage({ place }: { readonly place: PlaceOf<'failure'> }) {
+export function FailurePage({ place }: { readonly place: RouteOf<'failure'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath('taskfailures', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readJson<TaskFailure>(path, signal));

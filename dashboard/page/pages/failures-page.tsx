@@ -1,5 +1,5 @@
 // The dashboard's Failures page: a searchable list of task failures, grouped by task name and kind of error.
-import { addressOf, type Place } from '../address/routes.ts';
+import { addressOf, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { useSettled } from '../connection/use-settled.ts';
 import { Ago } from '../parts/ago.tsx';
@@ -18,7 +18,7 @@ import { countWords } from '../text/counts.ts';
 
 const REFRESH_MS = 5_000;
 
-export function FailuresPage({ place }: { readonly place: Place }) {
+export function FailuresPage({ place }: { readonly place: Route }) {
   const { q = '', since = '24h' } = place.query;
   const { isHeld, handlers } = useHold();
   const list = useTaskList('taskfailures', {

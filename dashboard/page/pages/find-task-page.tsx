@@ -2,7 +2,7 @@
 // it also finds tasks that ran outside a pool.
 import { useContext, useState, type ReactNode, type SyntheticEvent } from 'react';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
-import { addressOf, addressWith, type Place } from '../address/routes.ts';
+import { addressOf, addressWith, type Route } from '../address/routes.ts';
 import { askEach } from '../connection/every-namespace.ts';
 import { asProblem, Problem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';
@@ -20,7 +20,7 @@ interface Found {
   readonly result: TaskResultFields;
 }
 
-export function FindTaskPage({ place }: { readonly place: Place }) {
+export function FindTaskPage({ place }: { readonly place: Route }) {
   const id = place.query['id'] ?? '';
   const [text, setText] = useState(id);
   const [searches, setSearches] = useState(0);

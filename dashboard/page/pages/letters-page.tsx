@@ -3,7 +3,7 @@
 import { useContext } from 'react';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { allLettersActions, letterActions, readLetters, type Letter } from '../actions/letter-actions.ts';
-import type { Place } from '../address/routes.ts';
+import type { Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { useCell } from '../connection/cell.ts';
 import { readEvery } from '../connection/every-namespace.ts';
@@ -19,7 +19,7 @@ import { SearchField } from '../parts/search-field.tsx';
 const MOST = 200;
 const REFRESH_MS = 10_000;
 
-export function LettersPage({ place }: { readonly place: Place }) {
+export function LettersPage({ place }: { readonly place: Route }) {
   const { queues } = useCell(lists);
   const { q = '' } = place.query;
   // Query only the namespaces whose queues have dead letters.

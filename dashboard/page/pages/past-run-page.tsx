@@ -1,6 +1,6 @@
 // The dashboard page for one ended run from the run history: its outcome, failures, step durations and cost. It works
 // even if the Workflow has been deleted.
-import { addressOf, type PlaceOf } from '../address/routes.ts';
+import { addressOf, type RouteOf } from '../address/routes.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { RunCost } from '../cost/run-cost.tsx';
@@ -13,7 +13,7 @@ import { Durations } from '../workflow/durations.tsx';
 import { Failures } from '../workflow/failures.tsx';
 import type { PastRun } from '../workflow/past-runs.ts';
 
-export function PastRunPage({ place }: { readonly place: PlaceOf<'pastRun'> }) {
+export function PastRunPage({ place }: { readonly place: RouteOf<'pastRun'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath('pastworkflows', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readJson<PastRun>(path, signal));

@@ -1,6 +1,6 @@
 // The dashboard's Past runs page: a searchable list of ended runs from the run history, including those whose Workflow
 // was deleted.
-import { addressOf, addressWith, type Place } from '../address/routes.ts';
+import { addressOf, addressWith, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { useNamespaces } from '../connection/namespace.ts';
 import { useRemote } from '../connection/use-remote.ts';
@@ -18,7 +18,7 @@ const spans = { '24h': 'A day', '168h': 'A week', '': 'All that are kept' } as c
 const FIRST_SPAN = '168h';
 const OLDER = 'There may be older runs. To find them, add words to the filter, or a time such as until=48h.';
 
-export function PastRunsPage({ place }: { readonly place: Place }) {
+export function PastRunsPage({ place }: { readonly place: Route }) {
   const namespaces = useNamespaces();
   const { q = '', since = FIRST_SPAN } = place.query;
   const span = since === 'all' ? '' : since;

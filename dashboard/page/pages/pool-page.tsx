@@ -6,7 +6,7 @@ import { ActionButtons } from '../actions/action-buttons.tsx';
 import { pauseAction } from '../actions/pause-action.ts';
 import { ScaleForm } from '../actions/scale-form.tsx';
 import type { Action } from '../actions/action.ts';
-import { addressOf, type PlaceOf } from '../address/routes.ts';
+import { addressOf, type RouteOf } from '../address/routes.ts';
 import { TrendCharts } from '../charts/trend-charts.tsx';
 import { useCell } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
@@ -25,7 +25,7 @@ import { PoolBeat } from '../pool/pool-beat.tsx';
 import { PoolHistory } from '../pool/pool-history.tsx';
 import { PoolWorkers } from '../pool/pool-workers.tsx';
 
-export function PoolPage({ place }: { readonly place: PlaceOf<'pool'> }) {
+export function PoolPage({ place }: { readonly place: RouteOf<'pool'> }) {
   const { namespace, name } = place.parameters;
   const known = useCell(lists);
   const { pools, queues = [] } = known;

@@ -6,7 +6,7 @@ import type { QueuedTaskFields } from '#core/resources/queue-contents/queued-tas
 import type { QueueRow } from '../../messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { pauseAction } from '../actions/pause-action.ts';
-import { addressOf, type PlaceOf } from '../address/routes.ts';
+import { addressOf, type RouteOf } from '../address/routes.ts';
 import { TrendCharts } from '../charts/trend-charts.tsx';
 import { useCell } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
@@ -23,7 +23,7 @@ import { countWords, rateWords } from '../text/counts.ts';
 import { BusiestKeys } from '../waiting/busiest-keys.tsx';
 import { WaitingNames } from '../waiting/waiting-names.tsx';
 
-export function QueuePage({ place }: { readonly place: PlaceOf<'queue'> }) {
+export function QueuePage({ place }: { readonly place: RouteOf<'queue'> }) {
   const { namespace, name } = place.parameters;
   const { queues, pools } = useCell(lists);
   const mayChange = useMayChange('queues', namespace);

@@ -1,5 +1,5 @@
 // The dashboard's Statistics page: for each task name, its rate, failures, retries, and time spent waiting and running.
-import { addressOf, type Place } from '../address/routes.ts';
+import { addressOf, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { Notice } from '../parts/notice.tsx';
@@ -18,7 +18,7 @@ const REFRESH_MS = 10_000;
 const times = sinceChoices('10m', '1h', '24h', '168h');
 const orders = Object.entries(summaryOrders).map(([order, { words }]) => [order as SummaryOrder, words] as const);
 
-export function StatisticsPage({ place }: { readonly place: Place }) {
+export function StatisticsPage({ place }: { readonly place: Route }) {
   const { q = '', since = '24h' } = place.query;
   const order = orders.find(([each]) => each === place.query['order'])?.[0] ?? 'busiest';
   const list = useTaskList('tasksummaries', { selector: selectorOf({ since }), everyMs: REFRESH_MS });

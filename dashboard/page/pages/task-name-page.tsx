@@ -1,5 +1,5 @@
 // The dashboard page with the statistics of one task name: totals, charts over time, and a comparison between releases.
-import { addressOf, type PlaceOf } from '../address/routes.ts';
+import { addressOf, type RouteOf } from '../address/routes.ts';
 import { Ago } from '../parts/ago.tsx';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { Notice } from '../parts/notice.tsx';
@@ -16,7 +16,7 @@ import { countWords } from '../text/counts.ts';
 const REFRESH_MS = 10_000;
 const choices = sinceChoices('10m', '1h', '24h', '168h');
 
-export function TaskNamePage({ place }: { readonly place: PlaceOf<'taskName'> }) {
+export function TaskNamePage({ place }: { readonly place: RouteOf<'taskName'> }) {
   const { namespace, task } = place.parameters;
   const { since = '24h' } = place.query;
   const list = useTaskList('tasksummaries', { namespace, selector: selectorOf({ task, since }), everyMs: REFRESH_MS });

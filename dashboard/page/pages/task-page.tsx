@@ -2,7 +2,7 @@
 // attempt has ended.
 import { useState } from 'react';
 import { KeptMessages } from '../actions/kept-messages.tsx';
-import { addressOf, type PlaceOf } from '../address/routes.ts';
+import { addressOf, type RouteOf } from '../address/routes.ts';
 import type { Problem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
@@ -24,7 +24,7 @@ import { Evidence } from '../workflow/evidence.tsx';
 
 const REFRESH_MS = 3_000;
 
-export function TaskPage({ place }: { readonly place: PlaceOf<'task'> }) {
+export function TaskPage({ place }: { readonly place: RouteOf<'task'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath('taskattempts', namespace, name);
   const [isOver, setOver] = useState<string>();

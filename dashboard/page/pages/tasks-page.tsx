@@ -1,7 +1,7 @@
 // The dashboard's Tasks page: a filterable list of the task attempts of all pools, whether a Workflow or a Celery
 // client sent them.
 import { useMemo } from 'react';
-import { addressOf, addressWith, type Place, type Query } from '../address/routes.ts';
+import { addressOf, addressWith, type Route, type Query } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { useSettled } from '../connection/use-settled.ts';
 import { Notice } from '../parts/notice.tsx';
@@ -19,11 +19,11 @@ import { FindTaskPage, ResultOr } from './find-task-page.tsx';
 const REFRESH_MS = 3_000;
 
 /** Shows the list, or looks up one task in the result stores if the URL has an `id`. */
-export function TasksPage({ place }: { readonly place: Place }) {
+export function TasksPage({ place }: { readonly place: Route }) {
   return place.query['id'] === undefined ? <TaskList place={place} /> : <FindTaskPage place={place} />;
 }
 
-function TaskList({ place }: { readonly place: Place }) {
+function TaskList({ place }: { readonly place: Route }) {
   const { q = '', until = '' } = place.query;
   const { isHeld, handlers } = useHold();
   const settled = useSettled(q);
@@ -88,7 +88,7 @@ function NoTasks({ query }: { readonly query: Query }) {
 }
 
 interface PagingProps {
-  readonly place: Place;
+  readonly place: Route;
   readonly attempts: readonly TaskAttempt[];
   readonly hasMore: boolean;
 }

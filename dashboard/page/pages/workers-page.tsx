@@ -1,6 +1,6 @@
 // The dashboard's Workers page: a live list of worker pods, each with the tasks that it is running.
 import type { WorkerRow } from '../../messages.ts';
-import { addressOf, type Place } from '../address/routes.ts';
+import { addressOf, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { useCell } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
@@ -15,7 +15,7 @@ import { Lacks } from '../tasks/list-state.tsx';
 import { RunsNow, useWork, type Work } from '../tasks/runs-now.tsx';
 import { countWords } from '../text/counts.ts';
 
-export function WorkersPage({ place }: { readonly place: Place }) {
+export function WorkersPage({ place }: { readonly place: Route }) {
   const { workers } = useCell(lists);
   const words = place.query['q'] ?? '';
   const namespaces = [...new Set((workers ?? []).map(({ namespace }) => namespace))];

@@ -1,7 +1,7 @@
 // The dashboard page for one Workflow or CanvasRun: what it is waiting for or why it failed, its failures, and tabs
 // such as the graph and the timeline.
 import type { WorkflowRow } from '../../messages.ts';
-import { addressOf, type PlaceOf } from '../address/routes.ts';
+import { addressOf, type RouteOf } from '../address/routes.ts';
 import { useCell } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
 import type { Problem } from '../connection/problem.ts';
@@ -22,7 +22,7 @@ const REFRESH_MS = 3_000;
 /** The polling interval of a CanvasRun. It is shorter because the live list does not report changes of CanvasRuns. */
 const IN_REDIS_MS = 1_500;
 
-export function WorkflowPage({ place }: { readonly place: PlaceOf<'workflow'> }) {
+export function WorkflowPage({ place }: { readonly place: RouteOf<'workflow'> }) {
   const { namespace, name } = place.parameters;
   const row = useCell(lists).workflows?.find((one) => one.name === name && one.namespace === namespace);
   const mayBeInRedis = row === undefined && name.startsWith('canvas-');

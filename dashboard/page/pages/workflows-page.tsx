@@ -4,7 +4,7 @@ import { useDeferredValue, useMemo } from 'react';
 import type { WorkflowRow } from '../../messages.ts';
 import { useChosenRows } from '../actions/chosen-rows.tsx';
 import { rowActions } from '../actions/workflow-actions.ts';
-import { addressOf, addressWith, type Place } from '../address/routes.ts';
+import { addressOf, addressWith, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { Ago } from '../parts/ago.tsx';
 import { CopyCommand } from '../parts/copy-command.tsx';
@@ -29,7 +29,7 @@ const columns: readonly Column<WorkflowRow>[] = [
 ];
 
 /** The filter is stored in the URL, so that it can be shared. */
-export function WorkflowsPage({ place }: { readonly place: Place }) {
+export function WorkflowsPage({ place }: { readonly place: Route }) {
   const filter = workflowFilterOf(place.query);
   const { rows: workflows, ...inRedis } = useRunRows(filter.words);
   const words = useDeferredValue(filter.words);
@@ -86,7 +86,7 @@ function NotAllRuns({ hasMore, problem }: Omit<RunRows, 'rows'>) {
 const uidOf = ({ uid }: WorkflowRow): string => uid;
 
 interface StandingTabsProps {
-  readonly place: Place;
+  readonly place: Route;
   readonly standing: Standing | undefined;
   readonly counts: Readonly<Record<Standing, number>>;
 }
@@ -143,7 +143,7 @@ function Progress(row: WorkflowRow) {
   );
 }
 
-function NoWorkflows({ isFiltered, place }: { readonly isFiltered: boolean; readonly place: Place }) {
+function NoWorkflows({ isFiltered, place }: { readonly isFiltered: boolean; readonly place: Route }) {
   if (isFiltered)
     return (
       <Notice title="No workflow matches">

@@ -1,8 +1,8 @@
-import { addressWith, type Place } from '../address/routes.ts';
+import { addressWith, type Route } from '../address/routes.ts';
 
 interface ChoiceChipsProps {
   readonly label: string;
-  readonly place: Place;
+  readonly place: Route;
   /** The name of the query parameter. */
   readonly name: string;
   readonly choices: readonly (readonly [value: string, words: string])[];

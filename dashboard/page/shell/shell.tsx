@@ -2,7 +2,7 @@
 // connection state and the signed-in user.
 import { useEffect, useRef, type ReactNode } from 'react';
 import type { Session } from '../../messages.ts';
-import { addressOf, type Place } from '../address/routes.ts';
+import { addressOf, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { useCell } from '../connection/cell.ts';
 import { keepToken, token } from '../connection/token.ts';
@@ -13,7 +13,7 @@ import { chooseTheme, theme, themes } from './theme.ts';
 
 interface ShellProps {
   readonly session: Session;
-  readonly place: Place;
+  readonly place: Route;
   readonly namespace: string;
   readonly choose: (namespace: string) => void;
   readonly children: ReactNode;

@@ -1,7 +1,7 @@
 // The filter controls of the dashboard's Tasks page: state, task name, queue, pool, pod and time. Their values are
 // stored in the URL's query.
 import type { TaskAttemptState } from '#core/resources/queue-contents/task-attempt.ts';
-import type { Place } from '../address/routes.ts';
+import type { Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { useCell } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
@@ -28,7 +28,7 @@ const otherStates: readonly TaskAttemptState[] = [
 ];
 
 interface AttemptFiltersProps {
-  readonly place: Place;
+  readonly place: Route;
   /** The listed attempts. They add pods that no longer exist to the options. */
   readonly attempts: readonly TaskAttempt[];
 }
@@ -68,7 +68,7 @@ function same(values: readonly string[]): readonly Choice[] {
 }
 
 interface SelectProps {
-  readonly place: Place;
+  readonly place: Route;
   /** The name of the query parameter. */
   readonly name: string;
   readonly label: string;

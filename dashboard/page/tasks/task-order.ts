@@ -13,11 +13,11 @@ type Attempt = Pick<TaskAttemptFields, 'state' | 'startTime' | 'endTime' | 'dueT
  * first.
  */
 function compareAttempts(one: Attempt, other: Attempt): number {
-  const [[group, atMs], [otherGroup, otherMs]] = [placeOf(one), placeOf(other)];
+  const [[group, atMs], [otherGroup, otherMs]] = [sortKeyOf(one), sortKeyOf(other)];
   return group - otherGroup || atMs - otherMs;
 }
 
-function placeOf({ state, startTime, endTime, dueTime }: Attempt): readonly [group: number, atMs: number] {
+function sortKeyOf({ state, startTime, endTime, dueTime }: Attempt): readonly [group: number, atMs: number] {
   if (state === 'Running') return [0, timeOf(startTime) ?? 0];
   return state === 'Scheduled' ? [1, timeOf(dueTime) ?? 0] : [2, -(timeOf(endTime) ?? 0)];
 }

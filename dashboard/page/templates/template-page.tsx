@@ -2,7 +2,7 @@
 // template is invalid.
 import { parseJson } from '#core/base/json-text.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import { addressOf, type PlaceOf } from '../address/routes.ts';
+import { addressOf, type RouteOf } from '../address/routes.ts';
 import { arpeggioPath, request } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
@@ -12,7 +12,7 @@ import { TemplateForm } from './template-form.tsx';
 
 const REFRESH_MS = 5_000;
 
-export function TemplatePage({ place }: { readonly place: PlaceOf<'template'> }) {
+export function TemplatePage({ place }: { readonly place: RouteOf<'template'> }) {
   const { namespace, name } = place.parameters;
   const path = arpeggioPath('workflowtemplates', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readTemplate(path, signal), { everyMs: REFRESH_MS });

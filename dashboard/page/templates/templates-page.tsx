@@ -1,6 +1,6 @@
 // The dashboard's Templates page: a searchable list of WorkflowTemplates, each with a link to the form that runs it.
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import { addressOf, type Place } from '../address/routes.ts';
+import { addressOf, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { readEvery } from '../connection/every-namespace.ts';
 import { useNamespaces } from '../connection/namespace.ts';
@@ -16,7 +16,7 @@ const MOST = 500;
 const REFRESH_MS = 15_000;
 const listing = 'kubectl get awft -A';
 
-export function TemplatesPage({ place }: { readonly place: Place }) {
+export function TemplatesPage({ place }: { readonly place: Route }) {
   const namespaces = useNamespaces();
   const { q = '' } = place.query;
   const { value, problem, reload } = useRemote(

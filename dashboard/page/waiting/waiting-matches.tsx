@@ -2,7 +2,7 @@
 // buttons to drop them.
 import { useContext, useState } from 'react';
 import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
-import { placeText } from '#core/queue-contents/waiting/waiting-words.ts';
+import { positionText } from '#core/queue-contents/waiting/waiting-words.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { addressOf, type Query } from '../address/routes.ts';
 import { askEach } from '../connection/every-namespace.ts';
@@ -76,7 +76,7 @@ function Match({ task: waiting, dropped }: { readonly task: QueuedTask; readonly
   return (
     <li>
       <span>
-        <strong>{task}</strong> <code>{taskId}</code> {placeText(waiting)}.{' '}
+        <strong>{task}</strong> <code>{taskId}</code> {positionText(waiting)}.{' '}
         {waiting.stray === undefined ? (
           <a href={addressOf('queue', { namespace, name: queue })}>
             Why {namespace}/{queue} waits

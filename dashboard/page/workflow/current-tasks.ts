@@ -19,7 +19,7 @@ export function useCurrentTasks(namespaces: readonly string[]): ReadonlyMap<stri
   });
   return useMemo(() => {
     const tasks = new Map<string, CurrentTask[]>();
-    for (const [place, task] of value ?? []) tasks.set(place, [...(tasks.get(place) ?? []), task]);
+    for (const [podKey, task] of value ?? []) tasks.set(podKey, [...(tasks.get(podKey) ?? []), task]);
     return tasks;
   }, [value]);
 }

@@ -1,7 +1,7 @@
 // The Graph tab of a run's page: its canvas with the state of each step, and a side panel for the selected step.
 import { useMemo } from 'react';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
-import { addressWith, type PlaceOf } from '../address/routes.ts';
+import { addressWith, type RouteOf } from '../address/routes.ts';
 import { Notice } from '../parts/notice.tsx';
 import { drawnGraph } from './drawn-graph.ts';
 import { elementAt } from './folding.ts';
@@ -10,7 +10,7 @@ import { standingsOf } from './standings.ts';
 import { StepPanel } from './step-panel.tsx';
 
 interface GraphViewProps {
-  readonly place: PlaceOf<'workflow'>;
+  readonly place: RouteOf<'workflow'>;
   readonly workflow: Workflow;
 }
 

@@ -1,7 +1,7 @@
 // Loads and renders the task logs that Arpeggio has stored, which outlive their pods, and the link to an external log
 // store. The log panel uses both.
 import { stepSelector } from '#core/logs/id-ranges.ts';
-import { logLink, logTemplateAt, poolAt, type LoggingPool, type LogPlace } from '#core/logs/log-link.ts';
+import { logLink, logTemplateAt, poolAt, type LoggingPool, type LogLinkContext } from '#core/logs/log-link.ts';
 import { keptLogHeading } from '#core/logs/log-words.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { Fragment } from 'react';
@@ -29,7 +29,7 @@ export function KeptLogs({ logs }: { readonly logs: readonly TaskLogFields[] }) 
 }
 
 /** The link to the team's external log store, if the pool configures one. */
-export function LogStoreLink({ place }: { readonly place: LogPlace }) {
+export function LogStoreLink({ place }: { readonly place: LogLinkContext }) {
   const path = listPath('workerpools', place.namespace);
   const { value } = useRemote(path, (signal) => readJson<{ readonly items: readonly LoggingPool[] }>(path, signal));
   const pools = value?.items ?? [];

@@ -1,6 +1,6 @@
 // Shows the log of a task attempt. It reads the log of the worker's pod, or searches the candidate pods if the pod is
 // unknown, and adds the stored logs of attempts that the pods no longer have.
-import type { LogPlace } from '#core/logs/log-link.ts';
+import type { LogLinkContext } from '#core/logs/log-link.ts';
 import { addsToPodLog, lackOfLog } from '#core/logs/log-words.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { Fragment, useState } from 'react';
@@ -26,7 +26,7 @@ export interface LoggedAttempt {
   /** The attempt's state, if known. The result and the log are polled until it has ended. */
   readonly state?: string | undefined;
   /** Context for the link to the external log store. */
-  readonly about?: Pick<LogPlace, 'workflow' | 'from' | 'to'> | undefined;
+  readonly about?: Pick<LogLinkContext, 'workflow' | 'from' | 'to'> | undefined;
 }
 
 type Asked = LoggedAttempt & { readonly taskId: string };
@@ -60,7 +60,7 @@ export function LogPanel(asked: Asked) {
   return (
     <>
       <Logs {...value} asked={asked} pod={pod} isKept={last !== undefined} />
-      <LogStoreLink place={{ namespace, taskId, pod, ...placeOf(last), ...about }} />
+      <LogStoreLink place={{ namespace, taskId, pod, ...logLinkContextOf(last), ...about }} />
       {pod === undefined ? (
         <p>
           <button type="button" className="quiet" onClick={reload}>
@@ -76,7 +76,7 @@ export function LogPanel(asked: Asked) {
  * The pod, pool and time range for the log store link. An unfinished attempt gets no end time, because the log store
  * may have later lines.
  */
-function placeOf(log: TaskLogFields | undefined): Partial<LogPlace> {
+function logLinkContextOf(log: TaskLogFields | undefined): Partial<LogLinkContext> {
   if (log === undefined) return {};
   const { pod, pool, startTime: from, saveTime, state } = log;
   return { pod, pool, from, to: state === 'Unfinished' ? undefined : saveTime };

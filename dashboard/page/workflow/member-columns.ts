@@ -28,7 +28,7 @@ export function memberColumns(members: readonly GraphElement[]): readonly (reado
   if (!order.ok || parents.flat().includes(-1)) return undefined;
   const columnOf = new Map<number, number>();
   const columns: Map<string, Cell>[] = [];
-  const place = (member: number, column: number, from: readonly number[]): void => {
+  const addCell = (member: number, column: number, from: readonly number[]): void => {
     const key = `${member}/${column}`;
     const cell = {
       key,
@@ -43,8 +43,8 @@ export function memberColumns(members: readonly GraphElement[]): readonly (reado
     const after = (parent: number): number => (columnOf.get(parent) ?? 0) + 1;
     const column = Math.max(0, ...own.map(after));
     columnOf.set(member, column);
-    for (const parent of own) for (let lane = after(parent); lane < column; lane += 1) place(parent, lane, [parent]);
-    place(member, column, own);
+    for (const parent of own) for (let lane = after(parent); lane < column; lane += 1) addCell(parent, lane, [parent]);
+    addCell(member, column, own);
   }
   return untangled(columns.map((cells) => [...cells.values()]));
 }

@@ -44,12 +44,12 @@ export async function liveRun(workflow: Workflow, signal: AbortSignal): Promise<
 /** Returns the rows, with live counts for the first few large runs that are in progress. */
 export function useLiveRows(rows: readonly WorkflowRow[]): readonly WorkflowRow[] {
   const large = rows.filter(({ state, total }) => isUnderWay(state) && total > FEW_TASKS).slice(0, MOST_ROWS);
-  const places = large.map(({ namespace, name }) => `${namespace}/${name}`);
+  const runKeys = large.map(({ namespace, name }) => `${namespace}/${name}`);
   const read = async (signal: AbortSignal) => {
-    const answers = await askEach(places, (place) => readProgress(...(place.split('/') as [string, string]), signal));
+    const answers = await askEach(runKeys, (runKey) => readProgress(...(runKey.split('/') as [string, string]), signal));
     return new Map(answers.map((each, at) => [large[at]?.uid, each.status === 'fulfilled' ? each.value : undefined]));
   };
-  const { value } = useRemote(places.length === 0 ? undefined : 'progress', read, { everyMs: REFRESH_MS });
+  const { value } = useRemote(runKeys.length === 0 ? undefined : 'progress', read, { everyMs: REFRESH_MS });
   return useMemo(
     () => (value === undefined ? rows : rows.map((row) => rowWith(row, value.get(row.uid)))),
     [rows, value],

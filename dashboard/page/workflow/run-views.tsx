@@ -1,7 +1,7 @@
 // The tabs of a run's page: Graph, Tasks, Timeline, Durations, Cost, Spec and Events. The URL's query selects the tab,
 // and the task whose side panel is open.
 import type { Workflow } from '#core/resources/workflow.ts';
-import { addressWith, type PlaceOf } from '../address/routes.ts';
+import { addressWith, type RouteOf } from '../address/routes.ts';
 import { CostView } from '../cost/run-cost.tsx';
 import { EventList } from '../events/event-list.tsx';
 import { DurationsView } from './durations.tsx';
@@ -23,7 +23,7 @@ const views = {
 } as const;
 
 interface RunViewsProps {
-  readonly place: PlaceOf<'workflow'>;
+  readonly place: RouteOf<'workflow'>;
   readonly workflow: Workflow;
 }
 

@@ -3,14 +3,14 @@ import type { StepStatus } from '#core/resources/workflow-status.ts';
 import { Evidence } from './evidence.tsx';
 import { useRunTasks } from './run-tasks.ts';
 
-interface StepPlace {
+interface StepRef {
   readonly namespace: string;
   readonly workflow: string;
   readonly path: string;
 }
 
 /** Uses the task id from status if there is one. Status has it for at most a hundred steps, and never for a handler. */
-export function StepEvidence({ row, ...place }: StepPlace & { readonly row: StepStatus | undefined }) {
+export function StepEvidence({ row, ...place }: StepRef & { readonly row: StepStatus | undefined }) {
   if (row?.taskId === undefined) return <UnlistedEvidence {...place} />;
   return (
     <Evidence
@@ -27,7 +27,7 @@ export function StepEvidence({ row, ...place }: StepPlace & { readonly row: Step
 }
 
 /** Looks the task up in the data API, which knows every task of the run. */
-function UnlistedEvidence({ namespace, workflow, path }: StepPlace) {
+function UnlistedEvidence({ namespace, workflow, path }: StepRef) {
   const { value, problem } = useRunTasks({ namespace, workflow, path, isFailedFirst: true, most: 2 }, undefined);
   if (value === undefined) return <p className="faint">{problem?.message ?? 'Looking for its task…'}</p>;
   const [task, ...others] = value.tasks;

@@ -1,7 +1,7 @@
 // The Tasks tab of a run's page: a list of all its tasks, failed ones first, which can be filtered by state and by
 // step.
 import { useState } from 'react';
-import { addressWith, type PlaceOf } from '../address/routes.ts';
+import { addressWith, type RouteOf } from '../address/routes.ts';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { StateWord } from '../parts/state-mark.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
@@ -12,7 +12,7 @@ import { Span } from './task-times.tsx';
 import { itemText } from './item-text.ts';
 
 interface TasksViewProps {
-  readonly place: PlaceOf<'workflow'>;
+  readonly place: RouteOf<'workflow'>;
   readonly isOver: boolean;
 }
 
@@ -68,7 +68,7 @@ export function TasksView({ place, isOver }: TasksViewProps) {
   );
 }
 
-function StateChips({ place }: { readonly place: PlaceOf<'workflow'> }) {
+function StateChips({ place }: { readonly place: RouteOf<'workflow'> }) {
   const { state, path } = place.query;
   return (
     <nav className="chips" aria-label="States of tasks">
@@ -91,7 +91,7 @@ function StateChips({ place }: { readonly place: PlaceOf<'workflow'> }) {
   );
 }
 
-const columnsWith = (place: PlaceOf<'workflow'>): readonly Column<RunTask>[] => [
+const columnsWith = (place: RouteOf<'workflow'>): readonly Column<RunTask>[] => [
   { key: 'state', title: 'State', cell: ({ state }) => <StateWord state={state} /> },
   {
     key: 'name',

@@ -1,7 +1,7 @@
 // The Timeline tab of a run's page: a Gantt chart with a line for each task's waiting time and a bar for its running
 // time, which shows where the run spent its time.
 import { useMemo } from 'react';
-import { addressWith, type PlaceOf } from '../address/routes.ts';
+import { addressWith, type RouteOf } from '../address/routes.ts';
 import { useNow } from '../connection/use-now.ts';
 import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { signOf } from '../text/state-signs.ts';
@@ -12,7 +12,7 @@ import { timelineOf, type TimelineBar } from './timeline-model.ts';
 import { itemText } from './item-text.ts';
 
 interface TimelineViewProps {
-  readonly place: PlaceOf<'workflow'>;
+  readonly place: RouteOf<'workflow'>;
   readonly isOver: boolean;
 }
 
@@ -49,7 +49,7 @@ export function TimelineView({ place, isOver }: TimelineViewProps) {
   );
 }
 
-function Bar({ place, task, from, began, to, spans }: TimelineBar & { readonly place: PlaceOf<'workflow'> }) {
+function Bar({ place, task, from, began, to, spans }: TimelineBar & { readonly place: RouteOf<'workflow'> }) {
   const { metadata, name, task: label, member, state } = task;
   const { tone, word } = signOf(state);
   const between = (left: number, right: number) => ({ left: `${left * 100}%`, width: `${(right - left) * 100}%` });

@@ -10,7 +10,7 @@ import { passOn } from '../kube/pass-on.ts';
 import { type PageFiles, sendPageFile } from './page-files.ts';
 import { sendJson } from './send-json.ts';
 import { type SessionSources, sessionOf } from './session.ts';
-import type { StreamPlaces } from './stream-places.ts';
+import type { StreamLimiter } from './stream-places.ts';
 
 /** The dependencies of all handlers. */
 export interface ServerParts extends Omit<SendingChanges, 'signal'>, SessionSources {
@@ -18,7 +18,7 @@ export interface ServerParts extends Omit<SendingChanges, 'signal'>, SessionSour
   readonly signIn: SignIn;
   readonly rights: Rights;
   readonly rows: SendingChanges['rows'];
-  readonly places: StreamPlaces;
+  readonly streamLimiter: StreamLimiter;
   readonly forwarder: Pick<Forwarder, 'send'>;
 }
 
@@ -38,11 +38,11 @@ const routes: Readonly<Record<string, Route>> = {
     sendJson(response, 200, await sessionOf(known.caller, parts));
   },
   'GET /api/changes': ({ response, url, known, signal }, parts) =>
-    inPlace(known, parts, () => sendChanges(response, url.searchParams, known, { ...parts, signal })),
+    withStreamPermit(known, parts, () => sendChanges(response, url.searchParams, known, { ...parts, signal })),
 };
 
 const toKubernetes: Route = ({ request, response, url, known: { caller, token }, signal }, parts) =>
-  inPlace({ caller, token }, parts, () =>
+  withStreamPermit({ caller, token }, parts, () =>
     passOn(request, response, url, { forwarder: parts.forwarder, token, signal }),
   );
 
@@ -75,7 +75,7 @@ function authorizationOf({
 }
 
 /** Runs a handler under the limit on open requests for each user, because streams can stay open for a long time. */
-async function inPlace({ caller }: SignedIn, { places }: ServerParts, answer: () => Promise<void>): Promise<void> {
+async function withStreamPermit({ caller }: SignedIn, { streamLimiter: places }: ServerParts, answer: () => Promise<void>): Promise<void> {
   const leave = places.take(caller.user);
   try {
     await answer();

@@ -7,7 +7,7 @@ const mostOfAll = 2_000;
  * Limits the open change streams and proxied requests, such as logs, of the dashboard's server: for each user, and in
  * total.
  */
-export class StreamPlaces {
+export class StreamLimiter {
   readonly #byUser = new Map<string, number>();
   #all = 0;
 

@@ -27,20 +27,20 @@ type KeyPage = readonly [
 /** The parked messages of one queue. Methods throw `BrokerUnavailable`. */
 export class ParkedContents implements ParkedMessages {
   readonly #client: Redis;
-  readonly #place: readonly [prefix: string, queue: string];
+  readonly #location: readonly [prefix: string, queue: string];
 
   constructor({ client, prefix }: { readonly client: Redis; readonly prefix: string }, queue: string) {
-    [this.#client, this.#place] = [client, [prefix, queue]];
+    [this.#client, this.#location] = [client, [prefix, queue]];
   }
 
   /** Returns only the number of parked messages, which needs no script. */
   size(): Promise<number> {
-    const [prefix, queue] = this.#place;
+    const [prefix, queue] = this.#location;
     return answered(this.#client.hlen(`${new BrokerKeys(prefix).lines(queue)}texts`));
   }
 
   async count(): Promise<ParkedCount | undefined> {
-    const found = (await answered(countParked.run(this.#client, [], this.#place))) as [number, number, number] | null;
+    const found = (await answered(countParked.run(this.#client, [], this.#location))) as [number, number, number] | null;
     return found === null ? undefined : { parked: found[0], merged: found[1], isFull: found[2] === 1 };
   }
 
@@ -48,7 +48,7 @@ export class ParkedContents implements ParkedMessages {
     const [keys, calls] = [new Map<string, KeyCount>(), new Map<string, KeyPage[2][number]>()];
     let [cursors, isWhole]: [readonly string[], boolean] = [[], false];
     for (let made = 0; made < mostCalls && !isWhole; made += 1) {
-      const page = (await answered(countKeys.run(this.#client, [], [...this.#place, ...cursors]))) as KeyPage;
+      const page = (await answered(countKeys.run(this.#client, [], [...this.#location, ...cursors]))) as KeyPage;
       for (const [key, waiting, running] of page[1]) keys.set(key, { key, waiting, running, merged: 0 });
       for (const each of page[2]) calls.set(each[0], each);
       [cursors, isWhole] = [page[0], page[0].every((cursor) => cursor === '-')];
@@ -61,7 +61,7 @@ export class ParkedContents implements ParkedMessages {
   }
 
   async cycles(): Promise<readonly KeyCycle[]> {
-    const found = (await answered(findCycles.run(this.#client, [], this.#place))) as [
+    const found = (await answered(findCycles.run(this.#client, [], this.#location))) as [
       KeyCycle['rule'],
       string,
       string,
@@ -72,6 +72,6 @@ export class ParkedContents implements ParkedMessages {
   /** Removes the messages that are parked now. Those that arrive later stay. */
   async purge(): Promise<void> {
     for (let upTo: readonly number[] = []; upTo[0] !== 0;)
-      upTo = [Number(await answered(purgeParked.run(this.#client, [], [...this.#place, ...upTo])))];
+      upTo = [Number(await answered(purgeParked.run(this.#client, [], [...this.#location, ...upTo])))];
   }
 }

@@ -18,7 +18,7 @@ export interface ClaimRequest {
   readonly firstTag: number;
 }
 
-interface Place {
+interface PriorityList {
   readonly queue: string;
   readonly list: string;
 }
@@ -35,29 +35,29 @@ interface Claim extends ClaimRequest {
  * state of the broker.
  */
 export function claimMessages(broker: MemoryBroker, request: ClaimRequest): readonly Delivery[] {
-  const places = prioritySteps.flatMap((step) =>
+  const lists = prioritySteps.flatMap((step) =>
     request.queues.map((queue) => ({ queue, list: queueKey(queue, step) })),
   );
   const claim: Claim = { ...request, deliveries: [], room: Infinity };
-  const makesRoom = broker.deaths.areOpen && places.some((place) => lookInto(broker, place, claim));
-  for (const place of makesRoom ? [] : places) takeFrom(broker, place, claim);
+  const makesRoom = broker.deaths.areOpen && lists.some((source) => lookInto(broker, source, claim));
+  for (const source of makesRoom ? [] : lists) takeFrom(broker, source, claim);
   return claim.deliveries;
 }
 
 /**
  * Claims the next message of this list if it is a suspect and fits. Returns true if this worker must free slots for it.
  */
-function lookInto(broker: MemoryBroker, place: Place, claim: Claim): boolean {
-  if (!broker.traffic.mayStart(place.queue)) return false;
-  const { death, atOnce } = broker.deaths.suspicionOf(broker.front(place.list) ?? '') ?? {};
+function lookInto(broker: MemoryBroker, source: PriorityList, claim: Claim): boolean {
+  if (!broker.traffic.mayStart(source.queue)) return false;
+  const { death, atOnce } = broker.deaths.suspicionOf(broker.front(source.list) ?? '') ?? {};
   if (death === undefined || atOnce === undefined) return false;
   const atWork = claim.atWork + claim.deliveries.length;
-  if (atWork < atOnce) takeFrom(broker, place, claim);
+  if (atWork < atOnce) takeFrom(broker, source, claim);
   return claim.deliveries.length === 0 && broker.letsMakeRoom(claim.incarnation, death);
 }
 
 /** Claims messages that may run concurrently with the worker's tasks, in the order of the list. */
-function takeFrom(broker: MemoryBroker, { queue, list }: Place, claim: Claim): void {
+function takeFrom(broker: MemoryBroker, { queue, list }: PriorityList, claim: Claim): void {
   const { most, atWork, deliveries, incarnation, firstTag } = claim;
   const fits = (text: string): boolean =>
     atWork + deliveries.length < (broker.deaths.suspicionOf(text)?.atOnce ?? Infinity);

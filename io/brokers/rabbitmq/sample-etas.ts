@@ -2,7 +2,7 @@
 // due yet. RabbitMQ has no way to peek, so the messages are fetched and then requeued. A message is early if its eta is
 // in the future.
 import type { Redis } from 'ioredis';
-import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { isEarly } from '#core/scaling/early-work.ts';
 import { BrokerUnavailable } from '../broker.ts';
@@ -81,7 +81,7 @@ async function hasRun({ client, prefix, resultPrefix = '' }: SamplePorts, text: 
   if (id === undefined) return false;
   const keys = new BrokerKeys(prefix);
   const found = await Promise.all([
-    client.exists(resultPlaces(resultPrefix)[0] + resultKeyPrefix + id, keys.call(callOf(text, id).call)),
+    client.exists(resultKeyPrefixesOf(resultPrefix)[0] + resultKeyPrefix + id, keys.call(callOf(text, id).call)),
     // The keys of older workers (`held-messages/older-workers.lua`).
     client.zscore(`${prefix}arp:retried`, attempt),
     client.zscore(`${prefix}arp:done`, `${id}.${attempt.split('.', 1).join('')}`),

@@ -68,6 +68,6 @@ interface Returned {
 }
 
 function publicationOf(text: string): AmqpPublication {
-  const { priority, delivery_info: place } = (parsePythonJson(text) as Returned).properties;
-  return { queue: place.routing_key, priority, text };
+  const { priority, delivery_info: deliveryInfo } = (parsePythonJson(text) as Returned).properties;
+  return { queue: deliveryInfo.routing_key, priority, text };
 }

@@ -7,7 +7,7 @@ import { MARKED_SECONDS } from '../broker-keys.ts';
 import { byTaking } from '../delivery-tag.ts';
 import { wasBegun } from '../lost-messages.ts';
 import { answered } from './answered.ts';
-import { CeleryQueues, placeIn } from './celery-queues.ts';
+import { CeleryQueues, routingIn } from './celery-queues.ts';
 import { handBackHeld, type HandBackPorts } from './hand-back-held.ts';
 import { returnedByRabbit } from './returned-by-rabbit.ts';
 
@@ -97,8 +97,8 @@ export class CeleryBooks {
   }
 
   async #queueOf(book: string, entry: string): Promise<string | undefined> {
-    const place = placeIn(entry);
-    return place === undefined ? undefined : this.#queues.queueOf(book, place);
+    const routing = routingIn(entry);
+    return routing === undefined ? undefined : this.#queues.queueOf(book, routing);
   }
 }
 

@@ -8,7 +8,7 @@ import type { TakenMessages } from '../broker-depths.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { parseBook, type CeleryBook } from '../celery-book.ts';
 import { answered } from './answered.ts';
-import { CeleryQueues, placeIn } from './celery-queues.ts';
+import { CeleryQueues, routingIn } from './celery-queues.ts';
 import { LargeBooks } from './large-books.ts';
 import type { BookTags } from './depths/read-depths.ts';
 
@@ -104,8 +104,8 @@ export class CeleryHoldings {
     const found: [string, HeldMessage][] = [];
     for (const [index, [{ name }, tag]] of messages.entries()) {
       const [end = '', eta = ''] = ends.slice(index * 2, index * 2 + 2);
-      const place = placeIn(end);
-      const queue = place && (await this.#queues.queueOf(name, place));
+      const routing = routingIn(end);
+      const queue = routing && (await this.#queues.queueOf(name, routing));
       if (queue !== undefined) found.push([tag, { queue, dueMs: dueMsOf(eta) }]);
     }
     return found;

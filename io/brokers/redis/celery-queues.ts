@@ -7,7 +7,7 @@ import { answered } from './answered.ts';
 import { BINDING_SEPARATOR } from './redis-control.ts';
 
 /** The exchange and routing key with which a message was sent, as kombu records them. */
-export interface MessagePlace {
+export interface MessageRouting {
   readonly exchange: string;
   readonly routingKey: string;
 }
@@ -16,7 +16,7 @@ export interface MessagePlace {
 const atEnd = /,\s*(null|"(?:[^"\\]|\\.)*"),\s*(null|"(?:[^"\\]|\\.)*")\s*\]\s*$/;
 
 /** Reads the routing from an entry of kombu's key `unacked`, or from the tail of one. */
-export function placeIn(entry: string): MessagePlace | undefined {
+export function routingIn(entry: string): MessageRouting | undefined {
   const [, exchange, routingKey] = atEnd.exec(entry.slice(-1_200)) ?? [];
   if (exchange === undefined || routingKey === undefined) return undefined;
   return { exchange: textIn(exchange), routingKey: textIn(routingKey) };
@@ -39,7 +39,7 @@ export class CeleryQueues {
   }
 
   /** Undefined if the worker serves no queue that gets such messages. Throws `BrokerUnavailable`. */
-  async queueOf(book: string, { exchange, routingKey }: MessagePlace): Promise<string | undefined> {
+  async queueOf(book: string, { exchange, routingKey }: MessageRouting): Promise<string | undefined> {
     if (exchange === '' && routingKey !== '') return routingKey;
     const served = await this.#servedBy(book);
     if (served.length === 1) return served[0];

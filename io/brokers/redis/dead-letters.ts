@@ -50,7 +50,7 @@ const sendAgainScript = entryScript(
   ringLua,
 );
 
-export interface DeadLetterPlace {
+export interface DeadLetterLocation {
   /** The list of dead letters. */
   readonly list: string;
   readonly mark: string;
@@ -65,10 +65,10 @@ export interface LetterTarget {
 }
 
 /** Sends a dead letter again, and removes it. Resolves to whether it was there. Throws `BrokerUnavailable`. */
-export function sendLetterAgain(client: Redis, place: DeadLetterPlace, target: LetterTarget): Promise<boolean> {
+export function sendLetterAgain(client: Redis, location: DeadLetterLocation, target: LetterTarget): Promise<boolean> {
   const { list, bell, routingKey } = target;
   const keys = bell === undefined ? [list] : [list, bell];
-  return takeEntry(client, place, {
+  return takeEntry(client, location, {
     script: sendAgainScript,
     keys,
     args: routingKey === undefined ? [] : [routingKey],

@@ -26,7 +26,7 @@ export class DeathCauses {
   }
 
   async began(incarnation: string, atMs: number): Promise<void> {
-    const { key, n } = this.#placeOf(incarnation);
+    const { key, n } = this.#locationOf(incarnation);
     await answered(writeBounded(this.#client, [['HSET', key, n, atMs]]));
     if (n > KEPT_STARTS) await answered(this.#client.hdel(key, `${n - KEPT_STARTS}`, causeField(n - KEPT_STARTS)));
   }
@@ -45,13 +45,13 @@ export class DeathCauses {
   }
 
   async read(incarnation: string): Promise<KeptCause> {
-    const { key, n } = this.#placeOf(incarnation);
+    const { key, n } = this.#locationOf(incarnation);
     const [began, cause] = await answered(this.#client.hmget(key, `${n}`, causeField(n)));
     if (typeof cause === 'string') return { cause };
     return began === null ? undefined : 'Awaited';
   }
 
-  #placeOf(incarnation: string): { readonly key: string; readonly n: number } {
+  #locationOf(incarnation: string): { readonly key: string; readonly n: number } {
     const dot = incarnation.lastIndexOf('.');
     return { key: this.#keys.lives(incarnation.slice(0, dot)), n: Number(incarnation.slice(dot + 1)) };
   }

@@ -44,7 +44,7 @@ export interface RedisCanvasesOptions {
 const removeAll = redisScript(`for _, text in ipairs(ARGV) do redis.call('LREM', KEYS[1], -1, text) end`);
 
 /** Where a message is: its list, and its exact text there. */
-interface Place {
+interface MessageLocation {
   readonly list: string;
   readonly text: string;
   /** Present if a search has found it. */
@@ -101,26 +101,26 @@ export class RedisCanvases implements CanvasBroker {
     );
     if (pages.includes(undefined)) return this.search(queue, { fromStart, readsOn });
     this.#searches.set(queue, searches);
-    const places = pages.flatMap((page) => page ?? []);
+    const locations = pages.flatMap((page) => page ?? []);
     // What a search finds is usually among the newest.
-    const open = (place: Place) => () =>
-      Promise.resolve(this.#waiting(queue, place, () => answered(this.#client.lrem(place.list, 1, place.text))));
-    return { isAnew, messages: places.map((place) => ({ text: place.text, open: open(place) })) };
+    const open = (location: MessageLocation) => () =>
+      Promise.resolve(this.#waiting(queue, location, () => answered(this.#client.lrem(location.list, 1, location.text))));
+    return { isAnew, messages: locations.map((location) => ({ text: location.text, open: open(location) })) };
   }
 
   letGo(queue: string): void {
     this.#searches.delete(queue);
   }
 
-  #waiting(queue: string, place: Place, remove: () => Promise<unknown>): WaitingMessage {
-    const removed = (): void => this.#searches.get(queue)?.get(place.list)?.noteRemoved(place.mark);
+  #waiting(queue: string, location: MessageLocation, remove: () => Promise<unknown>): WaitingMessage {
+    const removed = (): void => this.#searches.get(queue)?.get(location.list)?.noteRemoved(location.mark);
     return {
-      text: place.text,
+      text: location.text,
       remove: () =>
         remove()
-          .then(() => this.#removeBytes(place))
+          .then(() => this.#removeBytes(location))
           .then(removed),
-      bury: (why) => this.#bury(queue, place, why).then(removed),
+      bury: (why) => this.#bury(queue, location, why).then(removed),
     };
   }
 
@@ -129,7 +129,7 @@ export class RedisCanvases implements CanvasBroker {
     this.#alarms.set(this.#keys.list(queue), ring);
   }
 
-  async #bury(queue: string, { list, text }: Place, why: Pick<DeadLetter, 'reason' | 'message'>): Promise<void> {
+  async #bury(queue: string, { list, text }: MessageLocation, why: Pick<DeadLetter, 'reason' | 'message'>): Promise<void> {
     const dead = this.#keys.dead(queue);
     const letter = JSON.stringify({ ...why, at: new Date().toISOString(), text });
     await answered(
@@ -147,7 +147,7 @@ export class RedisCanvases implements CanvasBroker {
   }
 
   /** Bytes that are not valid UTF-8 read as U+FFFD, so such a message can only be removed by its bytes. */
-  async #removeBytes({ list, text }: Place): Promise<void> {
+  async #removeBytes({ list, text }: MessageLocation): Promise<void> {
     if (!text.includes('\uFFFD')) return;
     const oldest = await answered(this.#client.lrangeBuffer(list, -MOST_CANVASES, -1));
     const bytes = oldest.findLast((each) => each.toString('utf8') === text);

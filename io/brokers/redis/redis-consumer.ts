@@ -21,7 +21,7 @@ import { nothingClaimed, RedisClaims, type Left, type Parking } from './held-mes
 import { QueueLists } from './queue-lists.ts';
 import { RedisControl, type RedisControlOptions } from './redis-control.ts';
 import { RedisSchedule } from './redis-schedule.ts';
-import { RedisSettlements, type Courier, type ResultsPlace } from './redis-settlements.ts';
+import { RedisSettlements, type Courier, type ResultsLocation } from './redis-settlements.ts';
 import { RedisWake } from './redis-wake.ts';
 import { heldText } from './restoration.ts';
 import { clearScript } from './scripts.ts';
@@ -38,7 +38,7 @@ export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSub
   /** The wire names of the queues. */
   readonly queues: readonly string[];
   readonly podUid: string;
-  readonly results: ResultsPlace;
+  readonly results: ResultsLocation;
   /** The publisher for RabbitMQ, if that is the broker. Redis then has only requeued and parked messages. */
   readonly courier?: Courier;
 }

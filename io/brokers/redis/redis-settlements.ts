@@ -13,7 +13,7 @@ import {
   nowhere,
   onlyKept,
   settlementArguments,
-  type ScriptPlace,
+  type ScriptResultsLocation,
   type SettlementPorts,
 } from './settlement-call.ts';
 
@@ -21,7 +21,7 @@ const settleAll = redisScript(settleScript);
 const nothing: Settlement = { publications: [], results: [], deadLetters: [], tag: undefined };
 
 /** Where results are stored: in a database of the broker's server, or on another server. */
-export type ResultsPlace =
+export type ResultsLocation =
   | { readonly db: number; readonly prefix: string; readonly expiresSeconds: number }
   | { readonly store: ResultStore };
 
@@ -39,7 +39,7 @@ export interface Courier {
 
 export interface RedisSettlementsOptions extends SettlementPorts {
   readonly client: Redis;
-  readonly results: ResultsPlace;
+  readonly results: ResultsLocation;
   readonly courier?: Courier;
 }
 
@@ -97,9 +97,9 @@ export class RedisSettlements {
     else await results.store.store(writes).catch(notStored);
   }
 
-  async #call(batch: readonly Settlement[], place: ScriptPlace): Promise<void> {
+  async #call(batch: readonly Settlement[], location: ScriptResultsLocation): Promise<void> {
     const { client, keys } = this.#options;
-    const args = settlementArguments(batch, place, this.#options);
+    const args = settlementArguments(batch, location, this.#options);
     if (args === undefined) return;
     await answered(settleAll.run(client, [keys.unacked, keys.unackedIndex, keys.keptFailures], args));
   }

@@ -44,8 +44,8 @@ export class RedisWake {
   #wake: (() => void) | undefined;
   #shut: ShutQueues = new Map();
   /** Whether a task of this worker has ended since it last waited. */
-  #hasFreedPlace = false;
-  #waitsForPlace = false;
+  #hasFreedPermit = false;
+  #waitsForPermit = false;
   #isClosed = false;
 
   constructor(options: RedisWakeOptions) {
@@ -69,16 +69,16 @@ export class RedisWake {
    */
   async wait(signal: AbortSignal, shut: ShutQueues = new Map(), parkedMs = Infinity): Promise<void> {
     const againMs = Math.min(parkedMs, ...shut.values());
-    this.#waitsForPlace = againMs < Infinity;
-    const mayBeOpen = parkedMs === 0 || (this.#hasFreedPlace && this.#waitsForPlace);
-    this.#hasFreedPlace = false;
+    this.#waitsForPermit = againMs < Infinity;
+    const mayBeOpen = parkedMs === 0 || (this.#hasFreedPermit && this.#waitsForPermit);
+    this.#hasFreedPermit = false;
     if (signal.aborted || this.#isClosed || mayBeOpen) return;
     this.#shut = shut;
     const { promise, resolve } = Promise.withResolvers<undefined>();
     this.#wake = () => resolve(undefined);
     signal.addEventListener('abort', this.#wake, { once: true });
     const look = setInterval(() => void this.#look(), LOOK_EVERY_MS);
-    const again = this.#waitsForPlace ? setTimeout(this.#wake, againMs) : undefined;
+    const again = this.#waitsForPermit ? setTimeout(this.#wake, againMs) : undefined;
     // Deferred, so that the result of a quick task is sent first. Somebody may be waiting for it.
     const standing = setImmediate(() => this.#watches.forEach((watch) => void this.#stand(watch)));
     await promise;
@@ -91,8 +91,8 @@ export class RedisWake {
 
   /** Call it when a task of this worker has ended. A queue or key at its `maxInFlight` may now have a free permit. */
   noteEnded(): void {
-    if (this.#wake !== undefined && this.#waitsForPlace) this.#wake();
-    else this.#hasFreedPlace = true;
+    if (this.#wake !== undefined && this.#waitsForPermit) this.#wake();
+    else this.#hasFreedPermit = true;
   }
 
   /** Waits briefly without watching the wake-up list, which is meant for workers that may claim the messages. */

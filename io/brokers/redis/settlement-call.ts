@@ -1,6 +1,6 @@
 // Encodes a batch of settlements (the messages, results, dead letters and acknowledgements of finished tasks) as the
 // arguments of `settleScript`, for `redis-settlements.ts`.
-import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
 import { ResultStoreUnavailable } from '../../results/result-store.ts';
@@ -9,14 +9,14 @@ import type { BrokerKeys } from '../broker-keys.ts';
 import type { QueueLists } from './queue-lists.ts';
 
 /** Where the script stores results, if it does. */
-export interface ScriptPlace {
+export interface ScriptResultsLocation {
   readonly isHere: boolean;
   readonly db: number;
   readonly prefix: string;
   readonly expiresSeconds: number;
 }
 
-export const nowhere: ScriptPlace = { isHere: false, db: 0, prefix: '', expiresSeconds: 0 };
+export const nowhere: ScriptResultsLocation = { isHere: false, db: 0, prefix: '', expiresSeconds: 0 };
 
 export interface SettlementPorts {
   readonly keys: BrokerKeys;
@@ -28,16 +28,16 @@ export interface SettlementPorts {
 /** The arguments of `settleScript`; undefined if there is nothing to do. */
 export function settlementArguments(
   batch: readonly Settlement[],
-  place: ScriptPlace,
+  location: ScriptResultsLocation,
   { keys, lists, db }: SettlementPorts,
 ): readonly ScriptArgument[] | undefined {
   const publications = batch.flatMap((each) => each.publications);
-  const results = place.isHere ? batch.flatMap((each) => each.results) : [];
+  const results = location.isHere ? batch.flatMap((each) => each.results) : [];
   const dead = batch.flatMap((each) => each.deadLetters);
   const tags = batch.map(({ tag }) => tag).filter((tag) => tag !== undefined);
   if (publications.length + results.length + dead.length + tags.length === 0) return undefined;
-  const keyPrefix = resultPlaces(place.prefix)[0] + resultKeyPrefix;
-  const args: ScriptArgument[] = [db, place.db, place.expiresSeconds];
+  const keyPrefix = resultKeyPrefixesOf(location.prefix)[0] + resultKeyPrefix;
+  const args: ScriptArgument[] = [db, location.db, location.expiresSeconds];
   args.push(publications.length, results.length, dead.length, tags.length);
   for (const { queue, priority, text } of publications)
     args.push(lists.listFor(queue, priority), keys.bell(queue), text);

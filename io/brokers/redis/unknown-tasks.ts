@@ -1,12 +1,12 @@
 // Lets a worker report in Redis a task that it received but has not registered. The operator, which knows all workers
 // of the queue, replies whether the task is registered elsewhere or nowhere.
 import type { Redis } from 'ioredis';
-import type { TaskPlace } from '#core/routing/where-known.ts';
+import type { TaskAvailability } from '#core/routing/where-known.ts';
 import { claimKey } from '../../redis/claim.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import type { PlaceAnswer, TaskAnswer, UnknownTask } from '../task-places.ts';
+import type { TaskLocationStatus, TaskAnswer, UnknownTask } from '../task-places.ts';
 import { answered } from './answered.ts';
 
 /** How long reports are retained, and with them which workers have not registered a task. */
@@ -34,25 +34,25 @@ return {now, 1, redis.call('HGET', KEYS[2], ARGV[2])}
  * Reports an unknown task for a worker, and returns what is known about where else it is registered. Throws
  * `BrokerUnavailable`.
  */
-export async function askWhereKnown(client: Redis, prefix: string, asked: UnknownTask): Promise<PlaceAnswer> {
+export async function askWhereKnown(client: Redis, prefix: string, asked: UnknownTask): Promise<TaskLocationStatus> {
   const keys = new BrokerKeys(prefix);
   const { queue, task, podUid } = asked;
   const answer = await answered(
     askScript.run(
       client,
-      [keys.unknownTasks, keys.taskPlaces, claimKey(prefix)],
+      [keys.unknownTasks, keys.taskLocations, claimKey(prefix)],
       [JSON.stringify([queue, task, podUid]), fieldOf(asked), ASKED_MS, MOST_ASKED],
     ),
   );
   const [askedAtMs, hasOperator, text] = answer as [number, number, string?];
   if (hasOperator === 0) return { askedAtMs, known: { place: 'Nowhere', atMs: askedAtMs } };
   const [, atMs, place] = /^(\d+) (Elsewhere|Nowhere)$/.exec(text ?? '') ?? [];
-  return place === undefined ? { askedAtMs } : { askedAtMs, known: { place: place as TaskPlace, atMs: Number(atMs) } };
+  return place === undefined ? { askedAtMs } : { askedAtMs, known: { place: place as TaskAvailability, atMs: Number(atMs) } };
 }
 
 /** Stores the operator's replies to workers' reports. */
 export async function answerWhereKnown(client: Redis, prefix: string, answers: readonly TaskAnswer[]): Promise<void> {
-  const key = new BrokerKeys(prefix).taskPlaces;
+  const key = new BrokerKeys(prefix).taskLocations;
   const fields = answers.flatMap((each) => [fieldOf(each), `${each.atMs} ${each.place}`]);
   await answered(
     writeBounded(client, [

@@ -13,7 +13,7 @@ import { historyKeys, uncopiedName } from './history-keys.ts';
 import { packDetails, unpackDetails } from './packed-details.ts';
 
 /** Where the ended runs of a namespace are stored. */
-export interface HistoryPlace {
+export interface HistoryLocation {
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`, `''` for none. */
   readonly prefix: string;
@@ -44,7 +44,7 @@ const script = redisScript(addPastRunsLua);
 
 /** Adds or replaces up to 500 runs. Throws `BrokerUnavailable`. */
 export async function addPastRuns(
-  { client, prefix, namespaceUid }: HistoryPlace,
+  { client, prefix, namespaceUid }: HistoryLocation,
   runs: readonly NewPastRun[],
   { maxRuns, maxAgeMs }: HistoryBounds,
 ): Promise<void> {
@@ -65,9 +65,9 @@ export async function addPastRuns(
 }
 
 /** How long earlier runs of a shape took. Throws `BrokerUnavailable`. */
-export async function readPastTimes(place: HistoryPlace, shape: string): Promise<readonly PastTimes[]> {
-  const keys = historyKeys(place.prefix, place.namespaceUid);
-  const text = (await answered(place.client.hget(keys.times, shape))) ?? '';
+export async function readPastTimes(location: HistoryLocation, shape: string): Promise<readonly PastTimes[]> {
+  const keys = historyKeys(location.prefix, location.namespaceUid);
+  const text = (await answered(location.client.hget(keys.times, shape))) ?? '';
   const times = text.split('\n').map((line) => parsePastTimes(line.slice(line.indexOf(' ') + 1)));
   return times.filter((each) => each !== undefined);
 }
@@ -76,7 +76,7 @@ export async function readPastTimes(place: HistoryPlace, shape: string): Promise
  * Returns a reader of a namespace's history. Use it for one request only: it caches the order of the runs. Its methods
  * throw `BrokerUnavailable`.
  */
-export function redisHistoryStore({ client, prefix, namespaceUid }: HistoryPlace): HistoryStore {
+export function redisHistoryStore({ client, prefix, namespaceUid }: HistoryLocation): HistoryStore {
   const keys = historyKeys(prefix, namespaceUid);
   let order: Promise<readonly PastRunKey[]> | undefined;
   const readOrder = async (): Promise<readonly PastRunKey[]> => {

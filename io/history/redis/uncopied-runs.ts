@@ -6,7 +6,7 @@ import { bookedWithinMs, pastWithCosts } from '../../cost/with-costs.ts';
 import type { CopiedRun } from '../postgres/postgres-history.ts';
 import { historyKeys } from './history-keys.ts';
 import { unpackDetails } from './packed-details.ts';
-import type { HistoryPlace } from './redis-history.ts';
+import type { HistoryLocation } from './redis-history.ts';
 
 /** Runs to copy, and the members to remove from the backlog once they are copied. */
 export interface UncopiedRuns {
@@ -20,8 +20,8 @@ export interface UncopiedRuns {
  * while PostgreSQL holds the runs of all namespaces. So the namespace is never taken from Redis, and all text is
  * validated: a value that PostgreSQL rejects would fail the runs of other namespaces too. Throws `BrokerUnavailable`.
  */
-export async function readUncopied(place: HistoryPlace, most: number): Promise<UncopiedRuns> {
-  const { client, prefix, namespaceUid } = place;
+export async function readUncopied(location: HistoryLocation, most: number): Promise<UncopiedRuns> {
+  const { client, prefix, namespaceUid } = location;
   const keys = historyKeys(prefix, namespaceUid);
   // A run that has just ended is left until its cost is final.
   const isFresh = (name: string): boolean => Math.abs(Date.now() - Number(name.split(' ')[1])) < bookedWithinMs;
@@ -42,12 +42,12 @@ export async function readUncopied(place: HistoryPlace, most: number): Promise<U
       return [{ namespaceUid, uid, endedAtMs, summary, details: encodePast(unpackDetails(packed)) }];
     }),
   );
-  const costed = await pastWithCosts(new KeptCosts(place), runs.flat());
+  const costed = await pastWithCosts(new KeptCosts(location), runs.flat());
   return { names, runs: costed.map((run) => ({ ...run, summary: encodePast(run.summary) })) };
 }
 
 /** Removes copied runs from the backlog. Throws `BrokerUnavailable`. */
-export async function forgetUncopied(place: HistoryPlace, names: readonly string[]): Promise<void> {
-  const { client, prefix, namespaceUid } = place;
+export async function forgetUncopied(location: HistoryLocation, names: readonly string[]): Promise<void> {
+  const { client, prefix, namespaceUid } = location;
   if (names.length > 0) await answered(client.srem(historyKeys(prefix, namespaceUid).uncopied, ...names));
 }

@@ -26,6 +26,6 @@ export function checkHelperPolicy(command: string, env: NodeJS.ProcessEnv): void
 
 function programPath(command: string, env: NodeJS.ProcessEnv): string {
   if (command.includes(sep)) return normalize(command);
-  const places = (env['PATH'] ?? '').split(delimiter).map((folder) => join(folder, command));
-  return places.find((place) => existsSync(place)) ?? command;
+  const candidates = (env['PATH'] ?? '').split(delimiter).map((folder) => join(folder, command));
+  return candidates.find((candidate) => existsSync(candidate)) ?? command;
 }

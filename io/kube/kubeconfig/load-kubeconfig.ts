@@ -69,8 +69,8 @@ export function loadKubeconfig(given: KubectlFlags, around: Surroundings): Kubec
  * often has `HTTPS_PROXY` for egress, and such a proxy cannot reach the API server, so it is bypassed.
  */
 export function programCredentials(env: NodeJS.ProcessEnv, accountFolder?: string): CredentialSource {
-  const place = accountFolder === undefined ? {} : { accountFolder };
-  return loadKubeconfig({}, { env, isDirectInPod: true, ...place }).credentials;
+  const folderOption = accountFolder === undefined ? {} : { accountFolder };
+  return loadKubeconfig({}, { env, isDirectInPod: true, ...folderOption }).credentials;
 }
 
 /** The credentials in one kubeconfig file. Environment variables have no effect on them. */

@@ -63,7 +63,7 @@ const scripts = {
 const readAtOnce = 500;
 const askedAtOnce = 200;
 
-export interface ObjectlessPlace {
+export interface CanvasRunStoreLocation {
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`, `''` for none. */
   readonly prefix: string;
@@ -78,15 +78,15 @@ export interface ObjectlessPlace {
 }
 
 export function objectlessKey(
-  { prefix, namespaceUid, connection }: ObjectlessPlace,
+  { prefix, namespaceUid, connection }: CanvasRunStoreLocation,
   name: KeyName | 'driven' | 'records' | '',
 ): string {
   return `${prefix}arp:objectless:${namespaceUid}:${connection}:${name.toLowerCase()}`;
 }
 
 /** Stops deduplicating the runs that were added before this time, unless they are still stored. */
-export async function forgetRunNames(place: ObjectlessPlace, beforeMs: number): Promise<void> {
-  await answered(place.client.zremrangebyscore(objectlessKey(place, 'taken'), '-inf', `(${beforeMs}`));
+export async function forgetRunNames(location: CanvasRunStoreLocation, beforeMs: number): Promise<void> {
+  await answered(location.client.zremrangebyscore(objectlessKey(location, 'taken'), '-inf', `(${beforeMs}`));
 }
 
 /** Stores CanvasRuns in the results Redis. */
@@ -104,15 +104,15 @@ export class RedisObjectlessStore implements ObjectlessStore {
   readonly #runKeys: RunKeys;
   readonly #prefix: string;
 
-  constructor(place: ObjectlessPlace) {
-    const { client, prefix, namespaceUid, rules } = place;
+  constructor(location: CanvasRunStoreLocation) {
+    const { client, prefix, namespaceUid, rules } = location;
     this.namespaceUid = namespaceUid;
     this.#client = client;
-    this.#key = (name) => objectlessKey(place, name);
+    this.#key = (name) => objectlessKey(location, name);
     this.#keys = keyNames.map((name) => this.#key(name));
     this.#runKeys = new RunKeys(prefix);
     this.#prefix = prefix;
-    this.records = new RedisRecordStore({ client, prefix, indexPrefix: objectlessKey(place, '') }, rules);
+    this.records = new RedisRecordStore({ client, prefix, indexPrefix: objectlessKey(location, '') }, rules);
   }
 
   async list(shelf: Shelf, asked: ShelfPage): Promise<readonly ShelvedRun[]> {

@@ -48,8 +48,8 @@ export class MemoryChordCounter {
   }
 
   entries(groupId: string): Promise<readonly string[]> {
-    const placeOf = ({ index }: Report): number => index ?? Number.MAX_SAFE_INTEGER;
-    const reports = [...this.#chord(groupId).reports.values()].sort((a, b) => placeOf(a) - placeOf(b));
+    const positionOf = ({ index }: Report): number => index ?? Number.MAX_SAFE_INTEGER;
+    const reports = [...this.#chord(groupId).reports.values()].sort((a, b) => positionOf(a) - positionOf(b));
     return Promise.resolve(reports.map(({ entry }) => entry));
   }
 

@@ -2,7 +2,7 @@
 // users.
 import type { Redis } from 'ioredis';
 import type { KeptResult } from '#core/queue-contents/show-task-result.ts';
-import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import { storedText } from './stored-text.ts';
@@ -11,7 +11,7 @@ import { storedText } from './stored-text.ts';
 const [KEYS_A_CALL, MOST_CALLS] = [1_000, 200];
 
 /** Where the results of one connection are stored. */
-export interface ResultPlace {
+export interface ResultStoreLocation {
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`, `''` for none. */
   readonly prefix: string;
@@ -22,14 +22,14 @@ export interface ResultPlace {
  * belong to other namespaces, so they are not exposed.
  */
 function keyPrefixes(prefix: string): readonly string[] {
-  return resultPlaces(prefix)
-    .filter((place) => prefix === '' || place !== '')
-    .map((place) => place + resultKeyPrefix);
+  return resultKeyPrefixesOf(prefix)
+    .filter((keyPrefix) => prefix === '' || keyPrefix !== '')
+    .map((keyPrefix) => keyPrefix + resultKeyPrefix);
 }
 
 /** Reads results by id, each truncated to `mostBytes`. Throws `BrokerUnavailable`. */
 export async function readKept(
-  { client, prefix }: ResultPlace,
+  { client, prefix }: ResultStoreLocation,
   ids: readonly string[],
   mostBytes: number,
 ): Promise<readonly KeptResult[]> {
@@ -59,7 +59,7 @@ export async function readKept(
  * Scans for the ids of results, unordered. In a large Redis it may not find them all. Throws `BrokerUnavailable`, with
  * `isForbidden` if the account may not list keys.
  */
-export async function findKept({ client, prefix }: ResultPlace, most: number): Promise<readonly string[]> {
+export async function findKept({ client, prefix }: ResultStoreLocation, most: number): Promise<readonly string[]> {
   const [keyPrefix = resultKeyPrefix] = keyPrefixes(prefix);
   const pattern = `${keyPrefix.replace(/[\\*?[\]]/g, '\\$&')}*`;
   const ids = new Set<string>();

@@ -4,7 +4,7 @@ import { isNotPermitted } from '../../redis/not-permitted.ts';
  * A Redis key prefix under which older releases of Celery store their results. The account need not have access to it:
  * after one ACL error it is not tried again.
  */
-export class OlderPlace {
+export class LegacyKeyPrefix {
   readonly keyPrefix: string;
   /**
    * Whether only this connection uses these keys, because they contain the connection's prefix. Otherwise they also

@@ -4,11 +4,11 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as after } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { entries } from '#core/base/json-span.ts';
-import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { withReserve, writeWithReserve, type RedisCommand } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { ResultStoreUnavailable } from '../result-store.ts';
-import { OlderPlace } from './older-place.ts';
+import { LegacyKeyPrefix } from './older-place.ts';
 import { RESULT_EXPIRES_SECONDS } from './redis-result-store.ts';
 
 /** Lifetime of a claim on the body, as in Celery. If its holder dies, the next report after this time gets the body. */
@@ -69,16 +69,16 @@ const groupKeyPrefix = 'celery-taskset-meta-';
 export class RedisChordCounter {
   readonly #client: Redis;
   readonly #keyPrefix: string;
-  readonly #older: readonly OlderPlace[];
+  readonly #older: readonly LegacyKeyPrefix[];
 
   /** `prefix` is the connection's `resultKeyPrefix`. */
   constructor(client: Redis, prefix: string) {
     this.#client = client;
-    const [own, ...older] = resultPlaces(prefix);
+    const [own, ...older] = resultKeyPrefixesOf(prefix);
     this.#keyPrefix = own + groupKeyPrefix;
     // Nothing is written outside the connection's prefix. Celery 5.2 supports no prefix for results, so its members are
     // not counted together with others.
-    this.#older = older.filter((place) => place !== '').map((place) => new OlderPlace(place + groupKeyPrefix, true));
+    this.#older = older.filter((legacy) => legacy !== '').map((legacy) => new LegacyKeyPrefix(legacy + groupKeyPrefix, true));
   }
 
   async expect(groupId: string, members: number, nesting?: string): Promise<void> {
@@ -107,7 +107,7 @@ export class RedisChordCounter {
   }
 
   async entries(groupId: string, token: string): Promise<readonly string[]> {
-    const keyPrefix = (await this.#placeOf(groupId, token)) ?? this.#keyPrefix;
+    const keyPrefix = (await this.#claimedPrefixOf(groupId, token)) ?? this.#keyPrefix;
     return answered(this.#client.zrange(`${keyPrefix}${groupId}.j`, '0', '-1'));
   }
 
@@ -120,7 +120,7 @@ export class RedisChordCounter {
   }
 
   async finish(groupId: string, token: string): Promise<void> {
-    if ((await this.#placeOf(groupId, token)) === undefined) return;
+    if ((await this.#claimedPrefixOf(groupId, token)) === undefined) return;
     await this.#everywhere(async (keyPrefix) => {
       const keys = ['.c', '.j', '.t', '.s', '.d'].map((suffix) => keyPrefix + groupId + suffix);
       await answered(finishChord.run(this.#client, keys, [token, DONE_SECONDS]));
@@ -129,9 +129,9 @@ export class RedisChordCounter {
 
   async #report(part: ChordReport, token: string): Promise<unknown> {
     let answer = await this.#reportAt(this.#keyPrefix, part, token);
-    for (const place of this.#older) {
+    for (const legacy of this.#older) {
       if (answer !== 0) break;
-      answer = (await place.ask((keyPrefix) => this.#reportAt(keyPrefix, part, token))) ?? 0;
+      answer = (await legacy.ask((keyPrefix) => this.#reportAt(keyPrefix, part, token))) ?? 0;
     }
     return answer;
   }
@@ -144,7 +144,7 @@ export class RedisChordCounter {
   }
 
   /** The prefix under which the body was claimed. Undefined if the claim has expired and another reporter has it. */
-  async #placeOf(groupId: string, token: string): Promise<string | undefined> {
+  async #claimedPrefixOf(groupId: string, token: string): Promise<string | undefined> {
     let found: string | undefined;
     await this.#everywhere(async (keyPrefix) => {
       if (found === undefined && (await answered(this.#client.get(`${keyPrefix}${groupId}.c`))) === token)
@@ -155,7 +155,7 @@ export class RedisChordCounter {
 
   async #everywhere(call: (keyPrefix: string) => Promise<void>): Promise<void> {
     await call(this.#keyPrefix);
-    for (const place of this.#older) await place.ask(call);
+    for (const legacy of this.#older) await legacy.ask(call);
   }
 }
 

@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { openPartsKey } from '#core/attempts/open-parts.ts';
 import { chunksOf } from '#core/base/chunks.ts';
-import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { withReserve } from '../../redis/full-redis.ts';
 import { isNotPermitted } from '../../redis/not-permitted.ts';
@@ -22,7 +22,7 @@ import {
   type ResultStore,
   type ResultWrite,
 } from '../result-store.ts';
-import { OlderPlace } from './older-place.ts';
+import { LegacyKeyPrefix } from './older-place.ts';
 import { glanceScript, storeScript } from './store-script.ts';
 import { storedText } from './stored-text.ts';
 
@@ -65,28 +65,28 @@ type Look<Found> = (keyPrefix: string, ids: readonly string[]) => Promise<readon
 export class RedisResultStore implements ResultStore {
   readonly #options: RedisResultStoreOptions;
   readonly #keyPrefix: string;
-  readonly #older: readonly OlderPlace[];
+  readonly #older: readonly LegacyKeyPrefix[];
   readonly #ttl: string;
   /**
    * The legacy key prefixes in use. One that other connections share is added only once a result was found under it.
    */
-  readonly #knownPlaces: Set<OlderPlace>;
-  readonly #subscriptions = new Set<(place: OlderPlace) => void>();
+  readonly #activeLegacyPrefixes: Set<LegacyKeyPrefix>;
+  readonly #subscriptions = new Set<(legacy: LegacyKeyPrefix) => void>();
 
   constructor(options: RedisResultStoreOptions) {
     this.#options = options;
-    const [own, ...older] = resultPlaces(options.prefix);
+    const [own, ...older] = resultKeyPrefixesOf(options.prefix);
     this.#keyPrefix = own + resultKeyPrefix;
-    this.#older = older.map((place) => new OlderPlace(place + resultKeyPrefix, place !== ''));
-    this.#knownPlaces = new Set(this.#older.filter(({ isOwn }) => isOwn));
+    this.#older = older.map((legacy) => new LegacyKeyPrefix(legacy + resultKeyPrefix, legacy !== ''));
+    this.#activeLegacyPrefixes = new Set(this.#older.filter(({ isOwn }) => isOwn));
     this.#ttl = String(options.expiresSeconds ?? RESULT_EXPIRES_SECONDS);
   }
 
   async store(writes: readonly ResultWrite[]): Promise<readonly boolean[]> {
     const answers = await this.#storeAt(this.#keyPrefix, writes);
     const forWorkers = writes.filter(({ isForWorkers }) => isForWorkers === true);
-    for (const place of forWorkers.length === 0 ? [] : this.#knownPlaces) {
-      await place.ask((keyPrefix) => this.#storeAt(keyPrefix, forWorkers));
+    for (const legacy of forWorkers.length === 0 ? [] : this.#activeLegacyPrefixes) {
+      await legacy.ask((keyPrefix) => this.#storeAt(keyPrefix, forWorkers));
     }
     return answers;
   }
@@ -116,7 +116,7 @@ export class RedisResultStore implements ResultStore {
       onlyEnded ? deleteEnded.run(client, keys, []) : client.del(keys);
     const forgetAt = (keyPrefix: string): Promise<unknown> =>
       this.#inParts(ids, (part) => remove(part.map((id) => keyPrefix + id)));
-    await Promise.all([forgetAt(this.#keyPrefix), ...[...this.#knownPlaces].map((place) => place.ask(forgetAt))]);
+    await Promise.all([forgetAt(this.#keyPrefix), ...[...this.#activeLegacyPrefixes].map((legacy) => legacy.ask(forgetAt))]);
   }
 
   async openParts(ids: readonly string[]): Promise<readonly ReadonlyMap<string, string>[]> {
@@ -142,15 +142,15 @@ export class RedisResultStore implements ResultStore {
         if (!isNotPermitted(error)) throw error;
         return subscriber.psubscribe(`${keyPrefix}*`);
       });
-    const subscribeToOlder = (place: OlderPlace): Promise<unknown> => place.ask(subscribeTo);
+    const subscribeToOlder = (legacy: LegacyKeyPrefix): Promise<unknown> => legacy.ask(subscribeTo);
     const subscribe = (): void => {
-      Promise.all([subscribeTo(this.#keyPrefix), ...[...this.#knownPlaces].map(subscribeToOlder)]).then(
+      Promise.all([subscribeTo(this.#keyPrefix), ...[...this.#activeLegacyPrefixes].map(subscribeToOlder)]).then(
         () => listener.missed(),
         // The connection broke. The next `ready` subscribes again.
         () => undefined,
       );
     };
-    const subscribeLater = (place: OlderPlace): void => void subscribeToOlder(place).catch(() => undefined);
+    const subscribeLater = (legacy: LegacyKeyPrefix): void => void subscribeToOlder(legacy).catch(() => undefined);
     this.#subscriptions.add(subscribeLater);
     subscriber.on('ready', subscribe);
     if (subscriber.status === 'ready') subscribe();
@@ -172,21 +172,21 @@ export class RedisResultStore implements ResultStore {
   ): Promise<readonly (Found | undefined)[]> {
     const hasEnded = (found: Found | undefined): boolean => found !== undefined && mayHaveEnded(headOf(found));
     let all = await look(this.#keyPrefix, ids);
-    for (const place of this.#older) {
+    for (const legacy of this.#older) {
       const open = ids.filter((_id, index) => !hasEnded(all[index]));
       if (open.length === 0) break;
-      const found = await place.ask((keyPrefix) => look(keyPrefix, open));
+      const found = await legacy.ask((keyPrefix) => look(keyPrefix, open));
       const byId = new Map(open.map((id, index) => [id, found?.[index]]));
-      if (found?.some((each) => each !== undefined) === true) this.#hearFromNow(place);
+      if (found?.some((each) => each !== undefined) === true) this.#hearFromNow(legacy);
       all = ids.map((id, index) => (hasEnded(byId.get(id)) ? byId.get(id) : (all[index] ?? byId.get(id))));
     }
     return all;
   }
 
-  #hearFromNow(place: OlderPlace): void {
-    if (this.#knownPlaces.has(place)) return;
-    this.#knownPlaces.add(place);
-    for (const subscribe of this.#subscriptions) subscribe(place);
+  #hearFromNow(legacy: LegacyKeyPrefix): void {
+    if (this.#activeLegacyPrefixes.has(legacy)) return;
+    this.#activeLegacyPrefixes.add(legacy);
+    for (const subscribe of this.#subscriptions) subscribe(legacy);
   }
 
   async #storeAt(keyPrefix: string, writes: readonly ResultWrite[]): Promise<readonly boolean[]> {

@@ -7,7 +7,7 @@ import type { QueueAddress } from '../../brokers/operator-broker.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
 import { mapField } from './stored-reply.ts';
 
-export interface AdvancePlace {
+export interface AdvanceContext {
   readonly addressOf: (destination: Destination) => QueueAddress;
   /** The Redis database of the run. */
   readonly db: number;
@@ -19,7 +19,7 @@ export interface AdvancePlace {
  * Adjacent slots with the same value become one entry, and messages are grouped by list. A fan-out therefore costs the
  * script one command, not one for each message.
  */
-export function advanceArguments(request: AdvanceRequest, { db, ledgers, addressOf }: AdvancePlace): ScriptArgument[] {
+export function advanceArguments(request: AdvanceRequest, { db, ledgers, addressOf }: AdvanceContext): ScriptArgument[] {
   const { expansions, ledger } = request;
   const queues = queuesOf(request.publishes, (dispatch) => addressedTo(dispatch, { db, addressOf }));
   const slots = stretchesOf(request.publishes, () => true);
@@ -105,7 +105,7 @@ function queuesOf(publishes: readonly Publish[], address: (dispatch: Dispatch) =
   return [...queues.values()];
 }
 
-function addressedTo(dispatch: Dispatch, { db, addressOf }: Pick<AdvancePlace, 'db' | 'addressOf'>): Addressed {
+function addressedTo(dispatch: Dispatch, { db, addressOf }: Pick<AdvanceContext, 'db' | 'addressOf'>): Addressed {
   if (dispatch.by === 'Outbox') return { db, list: '', bell: '', message: dispatch.entry, goesFirst: false };
   const { destination, message, goesFirst = false } = dispatch;
   return { ...addressOf(destination), message, goesFirst };

@@ -13,7 +13,7 @@ import { readTextsOrReferred } from './retention/references.ts';
 import { decodeRun48, decodeStored } from './stored-reply.ts';
 
 /** Where a run is stored. */
-export interface RunPlace {
+export interface RunLocation {
   readonly client: Redis;
   /** The connection's `resultKeyPrefix`, `''` for none. */
   readonly prefix: string;
@@ -31,7 +31,7 @@ const textsPerCall = 100;
 const readHeadAndSlots = redisScript(`return {redis.call('HGETALL', KEYS[1]), redis.call('GET', KEYS[2])}`);
 
 /** Reads head and slots atomically. Undefined if the run is missing. Throws `BrokerUnavailable`. */
-export async function readSlots({ client, prefix, uid }: RunPlace): Promise<ReadSlots | undefined> {
+export async function readSlots({ client, prefix, uid }: RunLocation): Promise<ReadSlots | undefined> {
   const keys = new RunKeys(prefix);
   const reading = readHeadAndSlots.runForBytes(client, [keys.head(uid), keys.slots(uid)], []);
   const [fields, slots] = (await answered(reading)) as unknown[];
@@ -40,14 +40,14 @@ export async function readSlots({ client, prefix, uid }: RunPlace): Promise<Read
 }
 
 /** The revision of a run. Undefined if the run is missing. Throws `BrokerUnavailable`. */
-export async function readRevision({ client, prefix, uid }: RunPlace): Promise<number | undefined> {
+export async function readRevision({ client, prefix, uid }: RunLocation): Promise<number | undefined> {
   const rev = await answered(client.hget(new RunKeys(prefix).head(uid), 'rev'));
   return rev === null ? undefined : Number(rev);
 }
 
 /** The texts that the run retains for these slots, by slot. Throws `BrokerUnavailable`. */
 export async function readTexts(
-  { client, prefix, uid }: RunPlace,
+  { client, prefix, uid }: RunLocation,
   maps: ExpandedMaps,
   slots: readonly number[],
 ): Promise<ReadonlyMap<number, JsonText>> {

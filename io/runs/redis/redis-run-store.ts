@@ -15,7 +15,7 @@ import { withBoundedWrites, withReserve, writeBounded } from '../../redis/full-r
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
 import { afterlifeSeconds, run48Candidates, RunKeys } from '../run-keys.ts';
 import { RunStoreUnavailable, type BeginAnswer, type BeginRequest, type RunKey, type RunStore } from '../run-store.ts';
-import { advanceArguments, type AdvancePlace } from './advance-arguments.ts';
+import { advanceArguments, type AdvanceContext } from './advance-arguments.ts';
 import { advanceScript } from './advance-script.ts';
 import { beginScript } from './begin-script.ts';
 import { endScript } from './end-script.ts';
@@ -54,7 +54,7 @@ export interface RedisRunStoreOptions {
   /**
    * The addresses of the queues on this server. Default: in the client's database, with kombu's names and no prefix.
    */
-  readonly addressOf?: AdvancePlace['addressOf'];
+  readonly addressOf?: AdvanceContext['addressOf'];
 }
 
 /** Stores runs in the results Redis, under the keys of `run-keys.ts`. */
@@ -64,7 +64,7 @@ export class RedisRunStore implements RunStore {
   readonly #index: string;
   readonly #db: number;
   readonly #lookEveryMs: number | undefined;
-  readonly #addressOf: AdvancePlace['addressOf'];
+  readonly #addressOf: AdvanceContext['addressOf'];
 
   constructor({ client, prefix, owner = '', lookEveryMs, addressOf }: RedisRunStoreOptions) {
     this.#client = client;

@@ -2,7 +2,7 @@
 // adding a record before the first messages are sent, removing it, and submitting requests such as a cancel. The
 // operator and the TypeScript client use it.
 import type { Redis } from 'ioredis';
-import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { addRecordsLua, removeRecordsLua, requestOfRecordLua } from '../../brokers/lua-scripts.ts';
 import { answered } from '../../brokers/redis/answered.ts';
@@ -32,20 +32,20 @@ export interface RecordLocation {
 }
 
 export function resultKeysOf(prefix: string): string {
-  return resultPlaces(prefix)[0] + resultKeyPrefix;
+  return resultKeyPrefixesOf(prefix)[0] + resultKeyPrefix;
 }
 
 export class RecordWriter {
-  readonly #place: RecordLocation;
+  readonly #location: RecordLocation;
   readonly #chords: RedisChordCounter;
   readonly #adds: JoinedCalls<AddVerdict[], readonly string[]>;
 
   /** `ruleOf`: the TaskQueue under whose rule a client sends directly. Empty for the operator. */
-  constructor(place: RecordLocation, ruleOf: string) {
-    const { client, prefix, indexPrefix } = place;
+  constructor(location: RecordLocation, ruleOf: string) {
+    const { client, prefix, indexPrefix } = location;
     const start = [prefix, indexPrefix, ruleOf, resultKeysOf(prefix)];
     const addRecords = ruleOf === '' ? addFromQueue : addFromClient;
-    this.#place = place;
+    this.#location = location;
     this.#chords = new RedisChordCounter(client, prefix);
     this.#adds = new JoinedCalls(
       (records) => answered(addRecords.run(client, [], [...start, ...records.flat()])) as Promise<AddVerdict[]>,
@@ -70,12 +70,12 @@ export class RecordWriter {
   }
 
   async request(name: string, request: ObjectlessRequest): Promise<boolean> {
-    const { client, prefix, indexPrefix } = this.#place;
+    const { client, prefix, indexPrefix } = this.#location;
     return (await answered(requestOfRecord.run(client, [], [prefix, indexPrefix, name, request]))) === 1;
   }
 
   async remove(name: string): Promise<void> {
-    const { client, prefix, indexPrefix } = this.#place;
+    const { client, prefix, indexPrefix } = this.#location;
     await answered(removeRecords.run(client, [], [prefix, indexPrefix, name]));
   }
 }

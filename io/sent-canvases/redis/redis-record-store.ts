@@ -45,14 +45,14 @@ export interface RuleLocation {
 type PollReply = [string, number, number, string, string, string[], string[], string[][]];
 
 export class RedisRecordStore implements RecordStore {
-  readonly #place: RecordLocation;
+  readonly #location: RecordLocation;
   readonly #rules: RuleLocation;
   readonly #writer: RecordWriter;
 
-  constructor(place: RecordLocation, rules: RuleLocation = { client: place.client, prefix: '' }) {
-    this.#place = place;
+  constructor(location: RecordLocation, rules: RuleLocation = { client: location.client, prefix: '' }) {
+    this.#location = location;
     this.#rules = rules;
-    this.#writer = new RecordWriter(place, '');
+    this.#writer = new RecordWriter(location, '');
   }
 
   async read(runs: readonly string[], parts?: 'WithMessage'): Promise<readonly (RunRecord | undefined)[]> {
@@ -65,11 +65,11 @@ export class RedisRecordStore implements RecordStore {
   }
 
   list(order: 'Live' | 'Succeeded', page: Pick<ShelfPage, 'after' | 'most'>): Promise<readonly ShelfMark[]> {
-    return readMarks(this.#place.client, this.#place.indexPrefix + orders[order], page);
+    return readMarks(this.#location.client, this.#location.indexPrefix + orders[order], page);
   }
 
   async sizes(): Promise<Readonly<Record<'Live' | 'Succeeded', number>>> {
-    const size = (order: string): Promise<number> => this.#place.client.zcard(this.#place.indexPrefix + order);
+    const size = (order: string): Promise<number> => this.#location.client.zcard(this.#location.indexPrefix + order);
     const [Live, Succeeded] = await answered(Promise.all([size(orders.Live), size(orders.Succeeded)]));
     return { Live, Succeeded };
   }
@@ -87,11 +87,11 @@ export class RedisRecordStore implements RecordStore {
   }
 
   async showsResults(): Promise<boolean> {
-    return (await answered(this.#place.client.get(`${this.#place.indexPrefix}shows-results`))) === 'true';
+    return (await answered(this.#location.client.get(`${this.#location.indexPrefix}shows-results`))) === 'true';
   }
 
   async setShowsResults(showsResults: boolean): Promise<void> {
-    const { client, indexPrefix } = this.#place;
+    const { client, indexPrefix } = this.#location;
     await answered(client.set(`${indexPrefix}shows-results`, String(showsResults), 'EX', afterlifeSeconds));
   }
 
@@ -127,13 +127,13 @@ export class RedisRecordStore implements RecordStore {
   }
 
   async finish(runs: readonly FinishedRun[], maxFinished: number): Promise<readonly string[]> {
-    const args = [resultKeysOf(this.#place.prefix), maxFinished, rememberedNames, JSON.stringify(runs)];
+    const args = [resultKeysOf(this.#location.prefix), maxFinished, rememberedNames, JSON.stringify(runs)];
     return (await this.#run(scripts.finish, args)) as string[];
   }
 
   /** Clients read the rule from the Redis of the traffic rules, and `add.lua` checks it in the results Redis. */
   async setRule(...[{ name, queueName }, stored]: Parameters<RecordStore['setRule']>): Promise<void> {
-    const { client, prefix, indexPrefix } = this.#place;
+    const { client, prefix, indexPrefix } = this.#location;
     const [rules, key] = [this.#rules.client, new BrokerKeys(this.#rules.prefix).directRule(queueName)];
     const open = `${indexPrefix}direct`;
     if (stored === undefined) {
@@ -147,7 +147,7 @@ export class RedisRecordStore implements RecordStore {
   }
 
   #run(script: RedisScript, args: readonly ScriptArgument[]): Promise<unknown> {
-    const { client, prefix, indexPrefix } = this.#place;
+    const { client, prefix, indexPrefix } = this.#location;
     return answered(script.run(client, [], [prefix, indexPrefix, ...args]));
   }
 }

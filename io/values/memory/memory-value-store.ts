@@ -1,5 +1,5 @@
 // An in-memory `ValueStore`, which holds task results that are too large for Redis. For local runs and tests.
-import { pathOf, type ValuePlace, type ValueStore } from '../value-store.ts';
+import { pathOf, type ValueLocation, type ValueStore } from '../value-store.ts';
 
 export class MemoryValueStore implements ValueStore {
   readonly url = 'memory://values';
@@ -10,13 +10,13 @@ export class MemoryValueStore implements ValueStore {
     this.#objects = objects;
   }
 
-  put(place: ValuePlace, content: Buffer): Promise<void> {
-    this.#objects.set(pathOf(place), content);
+  put(location: ValueLocation, content: Buffer): Promise<void> {
+    this.#objects.set(pathOf(location), content);
     return Promise.resolve();
   }
 
-  get(place: ValuePlace): Promise<Buffer | undefined> {
-    return Promise.resolve(this.#objects.get(pathOf(place)));
+  get(location: ValueLocation): Promise<Buffer | undefined> {
+    return Promise.resolve(this.#objects.get(pathOf(location)));
   }
 
   removeRun(run: string): Promise<void> {

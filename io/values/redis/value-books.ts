@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { writeBounded, writeWithReserve } from '../../redis/full-redis.ts';
-import { pathOf, ValueStoreFailure, type ValuePlace, type ValueStore } from '../value-store.ts';
+import { pathOf, ValueStoreFailure, type ValueLocation, type ValueStore } from '../value-store.ts';
 
 /** Two sets under the result prefix: the runs that may have values, and those whose values workers are to delete. */
 export const valueRunsKey = 'arp:values';
@@ -94,17 +94,17 @@ export class BookedValueStore implements ValueStore {
     return this.#store.url;
   }
 
-  async put(place: ValuePlace, content: Buffer): Promise<void> {
-    pathOf(place); // Throws before any write if the location is invalid.
-    await this.#enter(place.run);
-    await this.#store.put(place, content);
+  async put(location: ValueLocation, content: Buffer): Promise<void> {
+    pathOf(location); // Throws before any write if the location is invalid.
+    await this.#enter(location.run);
+    await this.#store.put(location, content);
     // Storing a large value takes seconds. If the Workflow was deleted meanwhile, the operator has removed the run from
     // the index.
-    await this.#enter(place.run);
+    await this.#enter(location.run);
   }
 
-  get(place: ValuePlace): Promise<Buffer | undefined> {
-    return this.#store.get(place);
+  get(location: ValueLocation): Promise<Buffer | undefined> {
+    return this.#store.get(location);
   }
 
   /** Removes the objects first, so that after a failure the run is still in the index. */

@@ -15,7 +15,7 @@ import { readBody } from '../../http-body.ts';
 import { AddressNotAllowed, guardedLookup, type Guard } from '../../redis/guarded-connector.ts';
 import { describeConnectFailure } from '../../server-failure.ts';
 import { trusting } from '../../trusted-authorities.ts';
-import { pathOf, ValueStoreFailure, type ValuePlace, type ValueStore } from '../value-store.ts';
+import { pathOf, ValueStoreFailure, type ValueLocation, type ValueStore } from '../value-store.ts';
 import { TemporaryKeys, type Keys } from './temporary-keys.ts';
 
 /** A server that sends nothing for this long counts as unreachable. */
@@ -82,9 +82,9 @@ export class S3ValueStore implements ValueStore {
    * Cloud Storage and R2 allow one write a second to a name. A name is its content's digest, so a throttled write
    * succeeds if the object exists.
    */
-  async put(place: ValuePlace, content: Buffer): Promise<void> {
-    const path = this.#pathOf(pathOf(place));
-    const answer = await this.#ask({ method: 'PUT', path, body: content, bodyDigest: place.digest });
+  async put(location: ValueLocation, content: Buffer): Promise<void> {
+    const path = this.#pathOf(pathOf(location));
+    const answer = await this.#ask({ method: 'PUT', path, body: content, bodyDigest: location.digest });
     if (answer.status === 200) return;
     if (!THROTTLED_STATUSES.includes(answer.status) || !(await this.#exists(path))) throw this.#refusal(answer);
   }
@@ -95,16 +95,16 @@ export class S3ValueStore implements ValueStore {
     return answer?.status === 200;
   }
 
-  async get(place: ValuePlace): Promise<Buffer | undefined> {
-    const answer = await this.#ask({ method: 'GET', path: this.#pathOf(pathOf(place)) });
+  async get(location: ValueLocation): Promise<Buffer | undefined> {
+    const answer = await this.#ask({ method: 'GET', path: this.#pathOf(pathOf(location)) });
     if (answer.status === 200) return answer.body;
     if (answer.status === 404 && codeOf(answer) === 'NoSuchKey') return undefined;
     throw this.#refusal(answer);
   }
 
   /** Uses only the permission to list, which may be all that the operator has. */
-  async has(place: ValuePlace): Promise<boolean> {
-    const { names, next } = await this.#list(pathOf(place), undefined);
+  async has(location: ValueLocation): Promise<boolean> {
+    const { names, next } = await this.#list(pathOf(location), undefined);
     return names.length > 0 || next !== undefined;
   }
 

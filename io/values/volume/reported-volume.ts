@@ -16,11 +16,11 @@ export function reportedVolume(volume: ValueStore, books: Pick<ValueBooks, 'note
   };
   return {
     url: volume.url,
-    get: (place) => volume.get(place),
+    get: (location) => volume.get(location),
     removeRun: (run) => volume.removeRun(run),
-    put: async (place, content) => {
+    put: async (location, content) => {
       try {
-        await volume.put(place, content);
+        await volume.put(location, content);
       } catch (error) {
         await note(errorText(error));
         throw error;

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { access, chmod, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { volumeTroubles, type ValueVolume } from '#core/connection/value-volume.ts';
-import { isRunName, pathOf, ValueStoreFailure, type ValuePlace, type ValueStore } from '../value-store.ts';
+import { isRunName, pathOf, ValueStoreFailure, type ValueLocation, type ValueStore } from '../value-store.ts';
 
 export interface VolumeValueStoreOptions {
   readonly address: ValueVolume;
@@ -22,11 +22,11 @@ export class VolumeValueStore implements ValueStore {
   }
 
   /** Writes a temporary file and renames it, so that readers never see a partial value. */
-  async put(place: ValuePlace, content: Buffer): Promise<void> {
-    const path = this.#pathOf(pathOf(place));
+  async put(location: ValueLocation, content: Buffer): Promise<void> {
+    const path = this.#pathOf(pathOf(location));
     const unfinished = `${path}.${randomUUID()}`;
     await this.#try(async () => {
-      await this.#makeFolders(place.run);
+      await this.#makeFolders(location.run);
       try {
         await writeFile(unfinished, content, { flag: 'wx', flush: true });
         await rename(unfinished, path);
@@ -37,10 +37,10 @@ export class VolumeValueStore implements ValueStore {
     });
   }
 
-  get(place: ValuePlace): Promise<Buffer | undefined> {
+  get(location: ValueLocation): Promise<Buffer | undefined> {
     return this.#try(async () => {
       try {
-        return await readFile(this.#pathOf(pathOf(place)));
+        return await readFile(this.#pathOf(pathOf(location)));
       } catch (error) {
         if (codeOf(error) !== 'ENOENT') throw error;
         await access(this.#options.mountPath);

@@ -174,10 +174,10 @@ export class BeatController implements Controller {
     this.#writer.forget(key);
     if (pool === undefined) return undefined;
     const { namespace, name } = pool.metadata;
-    const place = { namespace, name: beatNameOf(name) };
-    if ((this.#beats.deployments.get(`${namespace}/${place.name}`)?.spec?.replicas ?? 0) > 0) {
+    const deploymentRef = { namespace, name: beatNameOf(name) };
+    if ((this.#beats.deployments.get(`${namespace}/${deploymentRef.name}`)?.spec?.replicas ?? 0) > 0) {
       await this.#deps.client.call({
-        ...{ method: 'PATCH', path: objectPath(resources.deployments, place), query: { fieldManager } },
+        ...{ method: 'PATCH', path: objectPath(resources.deployments, deploymentRef), query: { fieldManager } },
         ...{ contentType: 'application/merge-patch+json', body: '{"spec":{"replicas":0}}' },
       });
     }

@@ -3,7 +3,7 @@
 import { limits } from '#core/base/limits.ts';
 import type { CanvasBound } from '#core/resources/takes-canvases-reasons.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { freePlaces } from '../../objectless/object-places.ts';
+import { remainingWorkflowQuota } from '../../objectless/object-places.ts';
 
 /** Counts of one kind of live runs of a canvas queue: either Workflows or CanvasRuns. */
 export interface Load {
@@ -58,7 +58,7 @@ export function roomOf(queue: TaskQueue, loads: Loads, kind: 'Any' | 'Inner'): R
   const runs = kind === 'Inner' ? Infinity : maxRunning - objects.running - objectless.running;
   const { engineRuns, bound } = engineRoomOf(loads, kind === 'Inner' ? 2 : 1);
   const lacksMemory = objects.unadmitted + objectless.unadmitted > 0;
-  const places = Math.min(engineRuns, placesOf(queue, loads, lacksMemory));
+  const places = Math.min(engineRuns, workflowQuotaOf(queue, loads, lacksMemory));
   // Only the engine can count running runs, so `maxRunning` requires it.
   const needsEngine = maxRunning !== Infinity;
   return {
@@ -82,9 +82,9 @@ function engineRoomOf({ objects, objectless }: Loads, times: number): Pick<Room,
 /**
  * How many more Workflows may be created. An explicit `maxRunning` limits the runs themselves, so each may have one.
  */
-function placesOf(queue: TaskQueue, { objects, objectless, owesRecords }: Loads, lacksMemory: boolean): number {
+function workflowQuotaOf(queue: TaskQueue, { objects, objectless, owesRecords }: Loads, lacksMemory: boolean): number {
   if (queue.spec.canvases?.maxRunning !== undefined) return Infinity;
   // Runs that were promised a Workflow come first. A small run also starts while a Workflow would wait for memory.
   if (objectless.owed > 0 || owesRecords || lacksMemory) return 0;
-  return Math.max(0, freePlaces(queue, objects) - objectless.wanted);
+  return Math.max(0, remainingWorkflowQuota(queue, objects) - objectless.wanted);
 }

@@ -9,7 +9,7 @@ import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { isRunning } from '../../objectless/object-places.ts';
 import { wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { LentPlaces } from './lent-places.ts';
+import { PermitLoans } from './lent-places.ts';
 import { sendingRunsOf } from './sending-runs.ts';
 
 /**
@@ -37,7 +37,7 @@ export class InnerCanvases {
   readonly #all: ReadonlyMap<string, InnerCanvases>;
   /** The child canvases found so far, by message text, the oldest first. */
   readonly #found = new Map<string, Inner>();
-  readonly #lent = new LentPlaces();
+  readonly #lent = new PermitLoans();
   #foundBytes = 0;
   #dueMs = 0;
   /** Whether messages were examined while some runs were not loaded yet. The search must then start over. */

@@ -3,7 +3,7 @@
  * lends to one child at a time, and the child may lend the permit on. So nested canvases finish, and a task that sends
  * a thousand canvases still respects the queue's limit.
  */
-export class LentPlaces {
+export class PermitLoans {
   /** The name of the borrowing run, by the name of the lending run. */
   readonly #loans = new Map<string, string>();
 

@@ -14,37 +14,37 @@ import type { CanvasPorts } from './canvas-ports.ts';
 import { judgeOversized, revokedCanvas, type CanvasReading, type WantedWorkflow } from './read-canvas.ts';
 import { patienceMs } from './task-options.ts';
 
-interface Place {
+interface ReadContext {
   readonly queue: TaskQueue;
   readonly deps: ControllerDeps;
   readonly ports: CanvasPorts;
 }
 
 /** Resolves to undefined if the canvas must wait until a worker has replied, or until a pool has started one. */
-export async function readInformed(message: WaitingMessage, place: Place): Promise<CanvasReading | undefined> {
-  const reading = await readOrWait(message, place);
-  if (reading !== undefined) place.ports.reader.forget();
+export async function readInformed(message: WaitingMessage, context: ReadContext): Promise<CanvasReading | undefined> {
+  const reading = await readOrWait(message, context);
+  if (reading !== undefined) context.ports.reader.forget();
   return reading;
 }
 
 async function readOrWait(
   { text, oversizedId, isRevoked }: WaitingMessage,
-  place: Place,
+  context: ReadContext,
 ): Promise<CanvasReading | undefined> {
-  const { ports } = place;
+  const { ports } = context;
   if (oversizedId !== undefined) return judgeOversized(oversizedId);
   if (isRevoked === true) {
-    const { reading } = await readWithAnswer(text, { options: {}, silent: 0 }, place);
+    const { reading } = await readWithAnswer(text, { options: {}, silent: 0 }, context);
     return reading.is === 'Workflow' ? revokedCanvas(reading.id) : reading;
   }
   const informed = await ports.taskOptions.readWith(
-    (maxAgeMs) => declaredTasks(maxAgeMs, place),
-    (answer) => readWithAnswer(text, answer, place),
+    (maxAgeMs) => declaredTasks(maxAgeMs, context),
+    (answer) => readWithAnswer(text, answer, context),
   );
   if (informed === undefined) return undefined;
   const { reading, undeclared, answer } = informed.reading;
   if (reading.is !== 'Workflow' || undeclared.length === 0) return reading;
-  const failures = askPools(answer.unanswered?.apps ?? [], place);
+  const failures = askPools(answer.unanswered?.apps ?? [], context);
   if (failures === undefined) return undefined;
   return withWarning(reading, { undeclared, failures, silent: informed.silent });
 }
@@ -65,7 +65,7 @@ function withWarning(reading: WantedWorkflow, { undeclared, failures, silent }: 
 }
 
 /** While the app of a pool has not replied, an earlier reply may come from an earlier image, and does not count. */
-async function readWithAnswer(text: string, answer: DeclaredAnswer, { queue, deps, ports }: Place) {
+async function readWithAnswer(text: string, answer: DeclaredAnswer, { queue, deps, ports }: ReadContext) {
   const { options, unanswered } = answer;
   const { servesHighestFirst, mostHeaderBytes } = ports.connection.broker.traits;
   const reading = await ports.reader.read(text, {
@@ -81,7 +81,7 @@ async function readWithAnswer(text: string, answer: DeclaredAnswer, { queue, dep
  * Requests a pod of one of these apps. Returns undefined while canvases wait for it, otherwise why no app can be
  * queried.
  */
-function askPools(apps: readonly string[], { queue, deps, ports }: Place): readonly string[] | undefined {
+function askPools(apps: readonly string[], { queue, deps, ports }: ReadContext): readonly string[] | undefined {
   const { reflectors, stuckPools, askedPools, events } = deps;
   const silent = celeryPoolsOn(ports.connection.ref, reflectors)
     .filter((pool) => apps.includes(appOf(pool)))
@@ -107,7 +107,7 @@ function askPools(apps: readonly string[], { queue, deps, ports }: Place): reado
 }
 
 /** If the operator has no permission to query the workers, only the options in the calls themselves apply. */
-async function declaredTasks(maxAgeMs: number, { ports, deps }: Place): Promise<DeclaredAnswer> {
+async function declaredTasks(maxAgeMs: number, { ports, deps }: ReadContext): Promise<DeclaredAnswer> {
   const { ref } = ports.connection;
   try {
     return await ports.canvases.declaredTasks(maxAgeMs, poolAppsOn(ref, deps.reflectors));

@@ -75,11 +75,11 @@ export async function takeCanvases(
     if (reading === undefined) return 'Waits';
     if (reading.is === 'Unreadable') return refuseUnreadable(ports, { waiting: message, error: reading.error });
     const name = `${queue.metadata.namespace}/${workflowNameOf(reading.id)}`;
-    const place = { queue, deps, tried, noted, left, text: message.text };
-    const end = reading.is === 'End' ? reading.end : made.has(name) ? undefined : await keep(reading, place);
+    const context = { queue, deps, tried, noted, left, text: message.text };
+    const end = reading.is === 'End' ? reading.end : made.has(name) ? undefined : await keep(reading, context);
     if (end === 'NoRoom') return end;
     if (end === undefined) made.add(name);
-    else await tellEnd(reading.id, end, place, ports);
+    else await tellEnd(reading.id, end, context, ports);
     await message.remove();
     for (const names of [made, tried]) names.delete(name);
     return end === undefined ? 'Workflow' : 'Ended';
@@ -90,23 +90,23 @@ export async function takeCanvases(
   return Promise.all(taking);
 }
 
-async function tellEnd(id: string, end: CanvasEnd, place: StorePlace, ports: CanvasPorts): Promise<void> {
-  await endIdsOfMessage(place.text, end, { ports, deps: place.deps });
-  await storeEnd(id, end, ports, resultExpiryIn(place.text));
-  if (end.status === 'FAILURE') warnOfRefusal(id, end, place);
+async function tellEnd(id: string, end: CanvasEnd, context: StoreContext, ports: CanvasPorts): Promise<void> {
+  await endIdsOfMessage(context.text, end, { ports, deps: context.deps });
+  await storeEnd(id, end, ports, resultExpiryIn(context.text));
+  if (end.status === 'FAILURE') warnOfRefusal(id, end, context);
 }
 
 /** Parses the first messages, as many as fit in one batch. */
 async function readSome(
   waiting: readonly WaitingMessage[],
-  place: Parameters<typeof readInformed>[1],
+  context: Parameters<typeof readInformed>[1],
   isEngineFull: boolean,
 ): Promise<readonly (CanvasReading | undefined)[]> {
   const readings: (CanvasReading | undefined)[] = [];
   let largeBytes = 0;
   for (const message of waiting) {
     if (message.text.length > longMessage) await turnOfOthers();
-    const reading = await readInformed(message, place);
+    const reading = await readInformed(message, context);
     readings.push(reading);
     if (reading?.is !== 'Workflow') continue;
     // Capacity is computed only before each call, and short messages may decompress to large canvases.
@@ -118,39 +118,39 @@ async function readSome(
 
 type Wanted = Extract<CanvasReading, { is: 'Workflow' }>;
 
-interface Place {
+interface QueueContext {
   readonly queue: TaskQueue;
   readonly deps: ControllerDeps;
 }
 
-type StorePlace = Place & Pick<Intake, 'tried' | 'noted' | 'left'> & { readonly text: string };
+type StoreContext = QueueContext & Pick<Intake, 'tried' | 'noted' | 'left'> & { readonly text: string };
 
 /** Undefined if the run is stored. Otherwise the rejection of the canvas, or `NoRoom` if the engine is full. */
 type Kept = CanvasEnd | 'NoRoom' | undefined;
 
-async function keep(reading: Wanted, place: StorePlace): Promise<Kept> {
-  if (place.deps.objectless.has(keyOf(reading.wanted))) return undefined;
-  return reading.call === undefined ? store(reading, place) : storeFromTemplate(reading, reading.call, place);
+async function keep(reading: Wanted, context: StoreContext): Promise<Kept> {
+  if (context.deps.objectless.has(keyOf(reading.wanted))) return undefined;
+  return reading.call === undefined ? store(reading, context) : storeFromTemplate(reading, reading.call, context);
 }
 
 /** Stores the run as a Workflow object, or in Redis as a CanvasRun. */
-async function store(read: Wanted, place: StorePlace): Promise<Kept> {
-  const { queue, deps, left, text } = place;
+async function store(read: Wanted, context: StoreContext): Promise<Kept> {
+  const { queue, deps, left, text } = context;
   const isPromised = isPromisedWorkflow(read, queue);
-  const isWanted = isPromised && takePlace(keyOf(read.wanted), place);
-  const reading = markedIfInner(read, isWanted, place);
+  const isWanted = isPromised && takeWorkflowQuota(keyOf(read.wanted), context);
+  const reading = markedIfInner(read, isWanted, context);
   const { wanted, notes, apart, small } = reading;
   // A message may be read again after its run has already started and ended as a CanvasRun.
   if (isWanted && apart === undefined)
-    return (await deps.objectless.knows(queue, wanted.metadata.name)) ? undefined : create(reading, place);
-  if (hasWorkflow(keyOf(wanted), deps)) return takenName(reading.id, place);
+    return (await deps.objectless.knows(queue, wanted.metadata.name)) ? undefined : create(reading, context);
+  if (hasWorkflow(keyOf(wanted), deps)) return takenName(reading.id, context);
   const run = { wanted, notes, apart, bytes: text.length, small, isWanted, isOwed: isPromised && !isWanted };
   if (!(await deps.objectless.add(queue, { ...run, isEngineFull: left.isEngineFull }))) return 'NoRoom';
-  if (!isWanted) warnOnce(notes, place);
+  if (!isWanted) warnOnce(notes, context);
   return undefined;
 }
 
-function takePlace(key: string, { left, tried }: StorePlace): boolean {
+function takeWorkflowQuota(key: string, { left, tried }: StoreContext): boolean {
   if (left.places <= 0 && !tried.has(key)) return false;
   left.places -= 1;
   return true;
@@ -164,7 +164,7 @@ function hasWorkflow(key: string, { reflectors: { workflows } }: ControllerDeps)
  * Marks a canvas that a task of a live run has sent. Small canvases never wait in their queue, so their parents are not
  * looked up.
  */
-function markedIfInner(reading: Wanted, isWanted: boolean, { queue, deps, text }: StorePlace): Wanted {
+function markedIfInner(reading: Wanted, isWanted: boolean, { queue, deps, text }: StoreContext): Wanted {
   const isPlain = reading.small !== undefined && !isWanted;
   if (isPlain || sendingRunsOf(text, queue.metadata.namespace, deps).length === 0) return reading;
   return { ...reading, wanted: asInner(reading.wanted) };
@@ -175,16 +175,16 @@ function isPromisedWorkflow({ call, isTooLarge = false }: Wanted, { spec }: Task
 }
 
 /** If the template fails, an earlier pass may still have created the Workflow, before the template changed. */
-async function storeFromTemplate(reading: Wanted, call: TemplateCall, place: StorePlace): Promise<Kept> {
-  const { queue, deps } = place;
+async function storeFromTemplate(reading: Wanted, call: TemplateCall, context: StoreContext): Promise<Kept> {
+  const { queue, deps } = context;
   const wanted = await withTemplate(reading.wanted, call, deps);
-  if ('metadata' in wanted) return store({ ...reading, wanted }, place);
+  if ('metadata' in wanted) return store({ ...reading, wanted }, context);
   const name = { namespace: queue.metadata.namespace, name: workflowNameOf(reading.id) };
   const earlier = await readObject<Workflow>(deps.client, resources.workflows, name);
-  return earlier === undefined ? wanted : takenName(reading.id, place);
+  return earlier === undefined ? wanted : takenName(reading.id, context);
 }
 
-function warnOnce(notes: readonly string[], { queue, deps, noted }: Place & Pick<Intake, 'noted'>): void {
+function warnOnce(notes: readonly string[], { queue, deps, noted }: QueueContext & Pick<Intake, 'noted'>): void {
   if (notes.length === 0) return;
   const news = notes.filter((note) => isNews(noted, `${keyOf(queue)} note `, note));
   recordNotes({ resource: resources.taskQueues, regarding: queue }, news, deps);
@@ -197,7 +197,7 @@ function warnOnce(notes: readonly string[], { queue, deps, noted }: Place & Pick
 function warnOfRefusal(
   id: string,
   { exception }: CanvasEnd,
-  { queue, deps, noted }: Place & Pick<Intake, 'noted'>,
+  { queue, deps, noted }: QueueContext & Pick<Intake, 'noted'>,
 ): void {
   const why = cutText(plainLine(exceptionRepr(exception)), longestWhy);
   deps.log.warn({ taskQueue: keyOf(queue), taskId: cutText(id, longestWhy), why }, 'a canvas was refused');
@@ -218,7 +218,7 @@ function isNews(noted: Set<string>, kind: string, text: string): boolean {
 /** Creates the Workflow unless an earlier pass has done so. Resolves to the rejection if it cannot be created. */
 async function create(
   { id, wanted, notes }: Wanted,
-  { queue, deps, tried }: StorePlace,
+  { queue, deps, tried }: StoreContext,
 ): Promise<CanvasEnd | undefined> {
   const { client, reflectors } = deps;
   tried.add(keyOf(wanted));
@@ -235,7 +235,7 @@ async function create(
 }
 
 /** Accepts an existing Workflow of this name only if it was created for this task id. */
-async function takenName(id: string, { queue, deps }: Place): Promise<CanvasEnd | undefined> {
+async function takenName(id: string, { queue, deps }: QueueContext): Promise<CanvasEnd | undefined> {
   const name = { namespace: queue.metadata.namespace, name: workflowNameOf(id) };
   const found = await readObject<Workflow>(deps.client, resources.workflows, name);
   if (found === undefined) throw new Error(`Workflow ${name.name} was there and is gone; trying again`);

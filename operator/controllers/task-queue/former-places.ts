@@ -1,13 +1,13 @@
 // When the `connection` or `queueName` of a TaskQueue changes, tasks may be left behind in the old broker queue. This
 // module counts them for `status.movedFrom`.
 import { defined } from '#core/base/defined.ts';
-import { mostFormerPlaces, type TaskQueue, type TaskQueueStatus } from '#core/resources/task-queue.ts';
+import { maxFormerLocations, type TaskQueue, type TaskQueueStatus } from '#core/resources/task-queue.ts';
 import { secondsTime } from '../../conditions/condition-list.ts';
 import { failureOf } from '../../connections/connection-state.ts';
 import { queuesOf, wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
-export type FormerPlace = NonNullable<TaskQueueStatus['movedFrom']>[number];
+export type FormerLocation = NonNullable<TaskQueueStatus['movedFrom']>[number];
 type Deps = Pick<ControllerDeps, 'connections' | 'reflectors' | 'nowMs'>;
 
 /** How often the messages in a former location are counted. */
@@ -21,22 +21,22 @@ const watchedMs = 3_600_000;
  * Returns the queue's former locations, with the number of tasks that wait in each. Pools follow the TaskQueue, so no
  * worker takes those tasks. A location is dropped when a TaskQueue names it again, or its Secret is deleted.
  */
-export async function findFormerPlaces(queue: TaskQueue, deps: Deps): Promise<readonly FormerPlace[]> {
+export async function findFormerLocations(queue: TaskQueue, deps: Deps): Promise<readonly FormerLocation[]> {
   const { connection, queueName, movedFrom = [] } = queue.status ?? {};
   const isMoved = connection !== queue.spec.connection || queueName !== wireNameOf(queue);
   const at = secondsTime(deps.nowMs());
   const left = isMoved && connection !== undefined && queueName !== undefined ? [{ connection, queueName, at }] : [];
-  const places = [...left, ...movedFrom].slice(0, mostFormerPlaces);
-  return (await Promise.all(places.map((place) => lookAt(place, queue.metadata.namespace, deps)))).flat();
+  const locations = [...left, ...movedFrom].slice(0, maxFormerLocations);
+  return (await Promise.all(locations.map((location) => lookAt(location, queue.metadata.namespace, deps)))).flat();
 }
 
-async function lookAt(place: FormerPlace, namespace: string, deps: Deps): Promise<readonly FormerPlace[]> {
-  const { connection, queueName, at } = place;
+async function lookAt(location: FormerLocation, namespace: string, deps: Deps): Promise<readonly FormerLocation[]> {
+  const { connection, queueName, at } = location;
   const ref = { namespace, name: connection };
   if (queuesOf(deps.reflectors, ref).some((queue) => wireNameOf(queue) === queueName)) return [];
   const state = deps.connections.get(ref);
   if (failureOf(state)?.reason === 'ConnectionNotFound') return [];
-  if (state.state === 'Opening') return [place];
+  if (state.state === 'Opening') return [location];
   const messages = state.state === 'Ready' ? state.connection.broker.contentsOf(queueName).waiting : undefined;
   const waiting = await (messages &&
     Promise.all([messages.count(), messages.countScheduled()]).then(

@@ -32,7 +32,7 @@ export async function storeRules(
   if (state.state !== 'Ready' || reading?.rules === undefined) return undefined;
   const hasQueue = (name: string): boolean => deps.reflectors.taskQueues.group(namesakeGroup(name)).length > 0;
   const changes = changedRules(queue, reading, hasQueue);
-  if (changes.has(wireNameOf(queue)) && hasOlderNamesake(queue, state.connection.rulesPlace, deps))
+  if (changes.has(wireNameOf(queue)) && hasOlderNamesake(queue, state.connection.rulesLocation, deps))
     changes.delete(wireNameOf(queue));
   if (changes.size === 0) return undefined;
   try {
@@ -86,11 +86,11 @@ function areStored(wanted: TrafficRules | undefined, stored: StoredRules | undef
  * Whether an older TaskQueue names the same queue of the same broker, through any connection. The older one sets the
  * rules.
  */
-function hasOlderNamesake(queue: TaskQueue, place: string, deps: Surroundings): boolean {
+function hasOlderNamesake(queue: TaskQueue, location: string, deps: Surroundings): boolean {
   return deps.reflectors.taskQueues.group(namesakeGroup(wireNameOf(queue))).some((other) => {
     if (!isLive(other) || !isOlder(other, queue)) return false;
     const state = deps.connections.get(refOf(other));
-    return state.state === 'Ready' && state.connection.rulesPlace === place;
+    return state.state === 'Ready' && state.connection.rulesLocation === location;
   });
 }
 

@@ -22,7 +22,7 @@ import { servingWorkers } from '../../observed/serving-workers.ts';
 import { causeOfStall } from '../../observed/stall-cause.ts';
 import { hasFirstVersionWorker } from '../../observed/too-old-workers.ts';
 import { isServedByPool } from '../../observed/unserved-queues.ts';
-import { countAgainMs, findFormerPlaces, type FormerPlace } from './former-places.ts';
+import { countAgainMs, findFormerLocations, type FormerLocation } from './former-places.ts';
 import { compareAgainMs, PreparedQueues } from './prepared-queues.ts';
 import { countElsewhere, messagesKeptOf, withoutOutdated } from './queue-facts.ts';
 import { numbersOf } from './queue-numbers.ts';
@@ -57,7 +57,7 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
         }
         const stored = (await prepared.prepare(queue, deps)) ?? (await storeRules(queue, deps));
         const difference = prepared.differenceOf(queue, deps);
-        const found = { stored, difference, movedFrom: await findFormerPlaces(queue, deps) };
+        const found = { stored, difference, movedFrom: await findFormerLocations(queue, deps) };
         return requeueFor(found, await writer.write(queue, statusOf(queue, { ...deps, flows }, found)));
       },
     },
@@ -77,7 +77,7 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
 interface Found {
   readonly stored: ConnectionFailure | 'Stored' | undefined;
   readonly difference: string | undefined;
-  readonly movedFrom: readonly FormerPlace[];
+  readonly movedFrom: readonly FormerLocation[];
 }
 
 function requeueFor({ stored, difference, movedFrom }: Found, later: Requeue | undefined): Requeue | undefined {
@@ -153,7 +153,7 @@ function factsOf(queue: TaskQueue, state: ConnectionState, deps: ControllerDeps)
   };
 }
 
-function warningsOf(state: ConnectionState, movedFrom: readonly FormerPlace[]): readonly ConnectionFailure[] {
+function warningsOf(state: ConnectionState, movedFrom: readonly FormerLocation[]): readonly ConnectionFailure[] {
   const left = movedFrom.filter(({ waiting = 0 }) => waiting > 0).map(leftBehindText);
   return [
     ...left.map((message) => ({ reason: 'TasksLeftBehind', message }) as const),

@@ -22,20 +22,20 @@ export function movedQueueOf(
   const { slots, cancelled } = run.view.state;
   if (cancelled !== '') return undefined;
   for (const queue of reflectors.taskQueues.group(movedGroup(metadata.namespace))) {
-    for (const place of queue.status?.movedFrom?.filter(({ waiting = 0 }) => waiting > 0) ?? []) {
-      const movedAtTicks = (Date.parse(place.at) + secondMs - run.begunAtMs) / tickMs;
+    for (const location of queue.status?.movedFrom?.filter(({ waiting = 0 }) => waiting > 0) ?? []) {
+      const movedAtTicks = (Date.parse(location.at) + secondMs - run.begunAtMs) / tickMs;
       const isLeft = (slot: number): boolean => {
         if (slotStateAt(slots, slot) !== 'Published' || readSlot(slots, slot).atTicks > movedAtTicks) return false;
         const route = run.routeOf(slot);
         // A queue that has moved to a connection that the run cannot use has no route.
         return route === undefined
-          ? place.connection === status?.home?.connection && queue.spec.connection !== place.connection
+          ? location.connection === status?.home?.connection && queue.spec.connection !== location.connection
           : route.taskQueue === queue.metadata.name;
       };
       if (someSlot(slots.length / slotBytes, isLeft))
         return {
           reason: 'QueueMoved',
-          message: `TaskQueue ${queue.metadata.name} has moved: ${leftBehindText(place)}`,
+          message: `TaskQueue ${queue.metadata.name} has moved: ${leftBehindText(location)}`,
         };
     }
   }

@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import type { RetryPolicy } from '#core/canvas/element.ts';
 import { retryOf } from '#core/canvas/normalise.ts';
-import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import { keyRulesOf } from '#core/resources/key-rules-of.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -104,9 +104,9 @@ export function runRouter({ routes, defaultQueue, home, connectionNamed }: RunRo
  */
 function readsResultsOf(home: OpenConnection, { resultsRunId, settings }: OpenConnection): boolean {
   if (settings === home.settings) return true;
-  const [place] = resultPlaces(settings.resultKeyPrefix);
+  const [prefix] = resultKeyPrefixesOf(settings.resultKeyPrefix);
   const isSameDatabase = resultsRunId === home.resultsRunId && settings.results.db === home.settings.results.db;
-  return isSameDatabase && resultPlaces(home.settings.resultKeyPrefix).includes(place);
+  return isSameDatabase && resultKeyPrefixesOf(home.settings.resultKeyPrefix).includes(prefix);
 }
 
 function routeTo(

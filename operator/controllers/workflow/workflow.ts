@@ -102,14 +102,14 @@ export class WorkflowController implements Controller {
     // Reuse the cached outline: a change of one queue wakes all waiting Workflows, and planning a thousand steps takes
     // 14 ms.
     const known = this.#deps.admission.waitingOutlineOf(workflow);
-    const place = known && this.#placeOf(workflow, known);
-    return place !== undefined && 'reason' in place
-      ? this.#runless.wait(workflow, place)
+    const home = known && this.#admittedHomeOf(workflow, known);
+    return home !== undefined && 'reason' in home
+      ? this.#runless.wait(workflow, home)
       : this.#planAndTake(key, workflow);
   }
 
   /** Returns the run's home if the run is admitted, or why it waits. */
-  #placeOf(workflow: Workflow, outline: RunOutline): FoundHome {
+  #admittedHomeOf(workflow: Workflow, outline: RunOutline): FoundHome {
     const home = homeOf(workflow, outline, this.#deps);
     return 'reason' in home ? home : (this.#deps.admission.waitOf(workflow, outline, home.engine) ?? home);
   }
@@ -119,7 +119,7 @@ export class WorkflowController implements Controller {
     if (!planned.ok) return this.#runless.finish(workflow, waitingStatus(workflow, refusal(planned.error), this.#deps));
     const { plan, outline } = planned.value;
     if (outline === undefined) return this.#runless.finish(workflow, emptyStatus(workflow, plan, this.#deps));
-    const home = this.#placeOf(workflow, outline);
+    const home = this.#admittedHomeOf(workflow, outline);
     if ('reason' in home) return this.#runless.wait(workflow, home);
     const [driver] = await Promise.all([
       this.#take(key, workflow, { planned: planned.value, ...home }),

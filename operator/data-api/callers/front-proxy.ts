@@ -8,7 +8,7 @@ import { readObject } from '#io/kube/verbs.ts';
 import type { CallerHeaders } from './caller.ts';
 
 /** The ConfigMap in which every cluster publishes this configuration. */
-const place = { namespace: 'kube-system', name: 'extension-apiserver-authentication' };
+const configMapName = { namespace: 'kube-system', name: 'extension-apiserver-authentication' };
 
 /** How the API server authenticates itself, and how it names the user. */
 export interface FrontProxy {
@@ -25,11 +25,11 @@ interface ConfigMap extends KubeObject {
 
 /** Undefined if the cluster has no aggregation layer. */
 export async function readFrontProxy(client: KubeClient, log: Log): Promise<FrontProxy | undefined> {
-  const found = await readObject<ConfigMap>(client, resources.configMaps, place);
+  const found = await readObject<ConfigMap>(client, resources.configMaps, configMapName);
   const data = found?.data ?? {};
   const ca = data['requestheader-client-ca-file'] ?? '';
   if (ca === '') {
-    log.warn(place, 'the API server has no front proxy (--requestheader-client-ca-file): nobody can be let in');
+    log.warn(configMapName, 'the API server has no front proxy (--requestheader-client-ca-file): nobody can be let in');
     return undefined;
   }
   const list = (name: string): readonly string[] => listIn(data[`requestheader-${name}`]);

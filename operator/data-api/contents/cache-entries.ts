@@ -6,7 +6,7 @@ import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { cacheEntrySchema } from '#core/resources/queue-contents/cache-entry.ts';
 import type { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
-import { resultsPlaceOf } from '../../connections/connection-state.ts';
+import { resultsLocationOf } from '../../connections/connection-state.ts';
 import { cacheStoreOf } from '../../engines/cache-on-redis.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
@@ -16,7 +16,7 @@ import type { ObjectRef, Page, Selection, ServedResource } from './served-resour
 /** The approximate maximum page size, which also applies to requests without a limit. */
 const MOST = 10_000;
 
-interface CachePlace {
+interface CacheLocation {
   /** `namespace/connection`. Caches are listed in this order. */
   readonly name: string;
   readonly namespace: string;
@@ -44,13 +44,13 @@ export class CacheEntries implements ServedResource<ShownEntry> {
     const [, first = '', begin] = /^(\S*) (\d+)$/.exec(after) ?? [];
     if (begin === undefined) throw invalidToken();
     const [items, warnings]: [ShownEntry[], string[]] = [[], []];
-    const places = await this.#placesIn(namespace, warnings);
-    for (const place of places.filter(({ name }) => name >= first)) {
-      let cursor = place.name === first ? begin : '0';
+    const locations = await this.#locationsIn(namespace, warnings);
+    for (const location of locations.filter(({ name }) => name >= first)) {
+      let cursor = location.name === first ? begin : '0';
       do {
-        if (items.length >= Math.min(limit, MOST)) return { items, warnings, next: `${place.name} ${cursor}` };
-        const { entries, next } = await answered(place.store.page(cursor, Date.now()));
-        items.push(...entries.map((entry) => showEntry(entry, place.namespace)).filter(isWantedBy(selection)));
+        if (items.length >= Math.min(limit, MOST)) return { items, warnings, next: `${location.name} ${cursor}` };
+        const { entries, next } = await answered(location.store.page(cursor, Date.now()));
+        items.push(...entries.map((entry) => showEntry(entry, location.namespace)).filter(isWantedBy(selection)));
         cursor = next;
       } while (cursor !== '0');
     }
@@ -58,7 +58,7 @@ export class CacheEntries implements ServedResource<ShownEntry> {
   }
 
   async get({ namespace, name }: ObjectRef): Promise<ShownEntry | undefined> {
-    for (const { store } of await this.#placesIn(namespace, [])) {
+    for (const { store } of await this.#locationsIn(namespace, [])) {
       const entry = await answered(store.get(name, Date.now()));
       if (entry !== undefined) return showEntry(entry, namespace);
     }
@@ -73,23 +73,23 @@ export class CacheEntries implements ServedResource<ShownEntry> {
   async removeAll(namespace: string, names: readonly string[]): Promise<number> {
     const warnings: string[] = [];
     let dropped = 0;
-    for (const { store } of await this.#placesIn(namespace, warnings)) dropped += await answered(store.drop(names));
+    for (const { store } of await this.#locationsIn(namespace, warnings)) dropped += await answered(store.drop(names));
     if (warnings.length > 0)
       throw new ApiFailure('ServiceUnavailable', `not all caches were reached: ${warnings.join('; ')}`);
     return dropped;
   }
 
   /** Returns the caches of the connections that TaskQueues use. Two connections may share one cache. */
-  async #placesIn(namespace: string | undefined, warnings: string[]): Promise<readonly CachePlace[]> {
+  async #locationsIn(namespace: string | undefined, warnings: string[]): Promise<readonly CacheLocation[]> {
     const queues = await this.#door.list(namespace);
     const connections = new Map(queues.map((each) => [`${each.metadata.namespace}/${each.spec.connection}`, each]));
-    const places = new Map<string, CachePlace>();
+    const locations = new Map<string, CacheLocation>();
     await this.#door.visit([...connections.values()], warnings, ({ connection, namespace: home }) => {
-      const place = { name: `${home}/${connection.ref.name}`, namespace: home, store: cacheStoreOf(connection) };
-      places.set(`${home} ${resultsPlaceOf(connection)}`, place);
+      const location = { name: `${home}/${connection.ref.name}`, namespace: home, store: cacheStoreOf(connection) };
+      locations.set(`${home} ${resultsLocationOf(connection)}`, location);
       return Promise.resolve(false);
     });
-    return [...places.values()].sort((one, other) => (one.name < other.name ? -1 : 1));
+    return [...locations.values()].sort((one, other) => (one.name < other.name ? -1 : 1));
   }
 }
 

@@ -25,7 +25,7 @@ import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { sentCanvasOf } from '../../controllers/canvas/canvas-workflow.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
-import type { ObjectlessDoor, ObjectlessPlace } from './objectless-door.ts';
+import type { ObjectlessDoor, CanvasRunLocation } from './objectless-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
@@ -39,7 +39,7 @@ const PAGE_MS = 5_000;
 interface Part {
   readonly key: string;
   readonly shelf: RunShelf;
-  readonly place: ObjectlessPlace;
+  readonly place: CanvasRunLocation;
   readonly asked: Omit<ShelfPage, 'after'>;
 }
 
@@ -55,9 +55,9 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
   readonly verbs = ['get', 'list', 'patch'] as const;
   readonly schema = toOpenApiSchema(canvasRunSchema);
   readonly columns = canvasRunColumns;
-  readonly #door: Pick<ObjectlessDoor, 'places' | 'find'>;
+  readonly #door: Pick<ObjectlessDoor, 'locations' | 'find'>;
 
-  constructor(door: Pick<ObjectlessDoor, 'places' | 'find'>) {
+  constructor(door: Pick<ObjectlessDoor, 'locations' | 'find'>) {
     this.#door = door;
   }
 
@@ -73,7 +73,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     const endsAtMs = performance.now() + PAGE_MS;
     let last: Mark | undefined;
     for await (const { run, mark } of runsIn(
-      partsOf(await this.#door.places(namespace, warnings), asked.value, limit),
+      partsOf(await this.#door.locations(namespace, warnings), asked.value, limit),
       from,
       warnings,
     )) {
@@ -109,7 +109,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     isWanted: CanvasRunSelection['isWanted'],
   ): Promise<Page<CanvasRun>> {
     const [items, warnings]: [CanvasRun[], string[]] = [[], []];
-    for (const place of await this.#door.places(namespace, warnings)) {
+    for (const place of await this.#door.locations(namespace, warnings)) {
       try {
         const found = await place.store.read(name);
         const runs = await objectlessWithCosts(place.costs, found === undefined ? [] : [abridged(found)]);
@@ -132,7 +132,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
 }
 
 function partsOf(
-  places: readonly ObjectlessPlace[],
+  places: readonly CanvasRunLocation[],
   { shelves, skipsSmall, smallWith }: CanvasRunSelection,
   limit: number,
 ): readonly Part[] {
@@ -164,7 +164,7 @@ async function* runsIn(
   }
 }
 
-function whyUnread({ connection }: ObjectlessPlace, error: unknown): string {
+function whyUnread({ connection }: CanvasRunLocation, error: unknown): string {
   return `runs in connection ${connection} cannot be read: ${errorText(error)}`;
 }
 
@@ -188,7 +188,7 @@ async function* runsOf(
 }
 
 /** Returns undefined for malformed data. A list across all namespaces must not fail because of the Redis of one. */
-function shownIn({ namespace, queues }: ObjectlessPlace, run: ObjectlessRun): CanvasRun | undefined {
+function shownIn({ namespace, queues }: CanvasRunLocation, run: ObjectlessRun): CanvasRun | undefined {
   const sent = sentCanvasOf(run);
   const isSound = Array.isArray(run.status?.conditions ?? []);
   if (sent === undefined || !isSound) return undefined;

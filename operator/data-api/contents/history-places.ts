@@ -8,7 +8,7 @@ import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import type { QueueDoor } from './queue-door.ts';
 
 /** A store with ended runs of a namespace. */
-export interface HistoryPlace {
+export interface NamespaceHistoryStore {
   readonly namespace: string;
   /** The name of its connection Secret. Undefined for PostgreSQL. */
   readonly connection: string | undefined;
@@ -26,18 +26,18 @@ export interface HistoryDoor {
  * Returns the history stores of a namespace, or of all namespaces. Adds a warning for each connection that does not
  * work.
  */
-export async function historyPlaces(
+export async function historyLocationsOf(
   { client, door, postgres }: HistoryDoor,
   namespace: string | undefined,
   warnings: string[],
-): Promise<readonly HistoryPlace[]> {
+): Promise<readonly NamespaceHistoryStore[]> {
   const queues = await door.list(namespace);
   const named = namespace !== undefined && (await door.mayShow(namespace)) ? [namespace] : [];
   const homes = new Set([...named, ...queues.map(({ metadata }) => metadata.namespace)]);
   const uids = new Map(
     await Promise.all([...homes].map(async (home) => [home, await readNamespaceUid(client, home)] as const)),
   );
-  const places = new Map<string, HistoryPlace>();
+  const locations = new Map<string, NamespaceHistoryStore>();
   const connections = new Map(queues.map((each) => [`${each.metadata.namespace}/${each.spec.connection}`, each]));
   await door.visit([...connections.values()], warnings, ({ connection, namespace: home }) => {
     const { results, settings, resultsRunId } = connection;
@@ -45,11 +45,11 @@ export async function historyPlaces(
     const store = redisHistoryStore({ client: results, prefix, namespaceUid: uids.get(home) ?? '' });
     // Two connections may refer to the same store.
     const key = JSON.stringify([home, resultsRunId, results.options.db, prefix]);
-    places.set(key, { namespace: home, connection: connection.ref.name, store });
+    locations.set(key, { namespace: home, connection: connection.ref.name, store });
     return Promise.resolve(false);
   });
   const inPostgres = [...uids].flatMap(([home, uid]) =>
     postgres === undefined ? [] : [{ namespace: home, connection: undefined, store: postgres.of(uid) }],
   );
-  return [...places.values(), ...inPostgres];
+  return [...locations.values(), ...inPostgres];
 }

@@ -14,7 +14,7 @@ import type { QueueDoor } from './queue-door.ts';
 import type { ObjectRef } from './served-resource.ts';
 
 /** The store of the CanvasRuns that came through one connection of one namespace. */
-export interface ObjectlessPlace {
+export interface CanvasRunLocation {
   readonly namespace: string;
   readonly connection: string;
   readonly store: AllRuns;
@@ -45,9 +45,9 @@ export class ObjectlessDoor {
   }
 
   /** Returns the stores of a namespace, or of all namespaces. Adds a warning for each connection that does not work. */
-  async places(namespace: string | undefined, warnings: string[]): Promise<readonly ObjectlessPlace[]> {
+  async locations(namespace: string | undefined, warnings: string[]): Promise<readonly CanvasRunLocation[]> {
     const homes = new Map((await this.#homesIn(namespace)).map((home) => [home.queue, home]));
-    const places: ObjectlessPlace[] = [];
+    const locations: CanvasRunLocation[] = [];
     await this.#door.visit([...homes.keys()], warnings, ({ connection: { ref, results, settings, broker } }, queue) => {
       const { namespaceUid = ref.namespace, queues = [] } = homes.get(queue) ?? {};
       const where = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
@@ -59,19 +59,19 @@ export class ObjectlessDoor {
         servesHighestFirst: broker.traits.servesHighestFirst,
       });
       const [names, costs] = [new RunNames(where), new KeptCosts(where)];
-      places.push({ namespace: ref.namespace, connection: ref.name, store, names, costs, queues });
+      locations.push({ namespace: ref.namespace, connection: ref.name, store, names, costs, queues });
       return Promise.resolve(false);
     });
-    return places;
+    return locations;
   }
 
   /** Throws `ServiceUnavailable` if the run may be in a Redis that cannot be reached. */
-  async find({ namespace, name }: ObjectRef): Promise<(ObjectlessPlace & { readonly run: ObjectlessRun }) | undefined> {
+  async find({ namespace, name }: ObjectRef): Promise<(CanvasRunLocation & { readonly run: ObjectlessRun }) | undefined> {
     const warnings: string[] = [];
-    for (const place of await this.places(namespace, warnings)) {
-      const run = await place.store.read(name);
+    for (const location of await this.locations(namespace, warnings)) {
+      const run = await location.store.read(name);
       // The namespace is that of the store, whatever the stored data says.
-      if (run !== undefined) return { ...place, run: { ...run, metadata: { ...run.metadata, namespace } } };
+      if (run !== undefined) return { ...location, run: { ...run, metadata: { ...run.metadata, namespace } } };
     }
     const [unreachable] = warnings;
     if (unreachable !== undefined) throw new ApiFailure('ServiceUnavailable', unreachable);
@@ -80,7 +80,7 @@ export class ObjectlessDoor {
 
   /** Runs a query for run names on each store of a namespace. Skips stores that cannot be read. */
   async askNames<T>(namespace: string, ask: (names: RunNames) => Promise<T>): Promise<readonly T[]> {
-    const read = await Promise.allSettled((await this.places(namespace, [])).map(({ names }) => ask(names)));
+    const read = await Promise.allSettled((await this.locations(namespace, [])).map(({ names }) => ask(names)));
     return read.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   }
 

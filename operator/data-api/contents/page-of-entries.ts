@@ -18,7 +18,7 @@ export interface ListedKind<Item> {
 }
 
 /** Where a page ended: in which queue, after how many of its entries, and the mark of the last entry. */
-interface Place {
+interface PageCursor {
   readonly queue: string;
   readonly passed: number;
   readonly mark: string;
@@ -31,13 +31,13 @@ export async function pageOfEntries<Item extends ApiObject>(
   kind: ListedKind<Item>,
 ): Promise<Page<Item>> {
   const [items, warnings]: [Item[], string[]] = [[], []];
-  const after = placeIn(selection.after);
+  const after = decodeCursor(selection.after);
   const queues = (await door.list(selection.namespace)).filter((each) => mayHold(each, selection, after));
   let next: string | undefined;
   await door.visit(queues, warnings, async (queue, taskQueue) => {
     const start = after?.queue === keyOf(taskQueue) ? await resume(queue, after) : 0;
     const last = await collect(items, { queue, start }, { kind, selection });
-    if (last !== undefined) next = encodeToken({ queue: keyOf(taskQueue), ...last } satisfies Place);
+    if (last !== undefined) next = encodeToken({ queue: keyOf(taskQueue), ...last } satisfies PageCursor);
     return last !== undefined;
   });
   return { items, warnings, next };
@@ -48,7 +48,7 @@ async function collect<Item extends ApiObject>(
   items: Item[],
   { queue, start }: { readonly queue: OpenQueue; readonly start: number },
   { kind, selection }: { readonly kind: ListedKind<Item>; readonly selection: Selection },
-): Promise<Omit<Place, 'queue'> | undefined> {
+): Promise<Omit<PageCursor, 'queue'> | undefined> {
   for await (const { entry, position: passed } of queue.contents.dead.read({ start })) {
     const item = kind.show(entry, queue, passed);
     if (!isWanted(item, kind, selection)) continue;
@@ -63,7 +63,7 @@ async function collect<Item extends ApiObject>(
  * shown is searched for. If that was removed too, the list restarts from its beginning, because showing an entry twice
  * is better than missing it.
  */
-async function resume(queue: OpenQueue, { passed, mark }: Place): Promise<number> {
+async function resume(queue: OpenQueue, { passed, mark }: PageCursor): Promise<number> {
   for (const start of [Math.max(0, passed - 1), 0]) {
     for await (const { entry, position } of queue.contents.dead.read({ start })) {
       if (entry.mark === mark) return position;
@@ -74,7 +74,7 @@ async function resume(queue: OpenQueue, { passed, mark }: Place): Promise<number
 }
 
 /** Whether the selectors can match an object of this queue, and earlier pages have not finished the queue. */
-function mayHold(taskQueue: TaskQueue, { labels, fields }: Selection, after: Place | undefined): boolean {
+function mayHold(taskQueue: TaskQueue, { labels, fields }: Selection, after: PageCursor | undefined): boolean {
   if (after !== undefined && keyOf(taskQueue) < after.queue) return false;
   const isOfQueue = ({ key }: Requirement): boolean => key === 'queue';
   return isSelected({ queue: taskQueue.metadata.name }, [...labels, ...fields].filter(isOfQueue));
@@ -94,9 +94,9 @@ function keyOf({ metadata: { namespace, name } }: TaskQueue): string {
   return `${namespace}/${name}`;
 }
 
-function placeIn(text: string | undefined): Place | undefined {
+function decodeCursor(text: string | undefined): PageCursor | undefined {
   if (text === undefined) return undefined;
-  const { queue, passed, mark } = decodeToken(text) as Place;
+  const { queue, passed, mark } = decodeToken(text) as PageCursor;
   if (typeof queue === 'string' && Number.isInteger(passed) && passed >= 0) return { queue, passed, mark };
   throw invalidToken();
 }

@@ -5,12 +5,12 @@ import type { PastDetails } from '#core/history/past-run.ts';
 import { namedRunOf } from '#core/queue-contents/show-past-workflow.ts';
 import { latestFirst, type PastRunKey, type StoredSummary } from '#io/history/history-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { historyPlaces, type HistoryDoor, type HistoryPlace } from './history-places.ts';
+import { historyLocationsOf, type HistoryDoor, type NamespaceHistoryStore } from './history-places.ts';
 import type { ObjectRef } from './served-resource.ts';
 
 /** An ended run, and the store that has it. */
 export interface PastRun extends StoredSummary {
-  readonly place: HistoryPlace;
+  readonly place: NamespaceHistoryStore;
 }
 
 /**
@@ -38,9 +38,9 @@ export async function* pastRuns(
   { namespace, ...range }: PastRunRange,
   warnings: string[],
 ): AsyncGenerator<PastRun> {
-  const places = await historyPlaces(history, namespace, warnings);
-  const atOnce = Math.max(LEAST_OF_ONE, Math.min(MOST_OF_ONE, Math.floor(MOST_OF_ALL / places.length)));
-  const streams = places.map((place) => runsOf(place, { ...range, atOnce }, warnings));
+  const locations = await historyLocationsOf(history, namespace, warnings);
+  const atOnce = Math.max(LEAST_OF_ONE, Math.min(MOST_OF_ONE, Math.floor(MOST_OF_ALL / locations.length)));
+  const streams = locations.map((place) => runsOf(place, { ...range, atOnce }, warnings));
   const heads = await Promise.all(streams.map((stream) => stream.next()));
   let before: string | undefined;
   for (;;) {
@@ -56,7 +56,7 @@ export async function* pastRuns(
 }
 
 async function* runsOf(
-  place: HistoryPlace,
+  place: NamespaceHistoryStore,
   { last: after, workflow, atOnce }: Omit<PastRunRange, 'namespace'> & { readonly atOnce: number },
   warnings: string[],
 ): AsyncGenerator<PastRun, undefined> {

@@ -16,7 +16,7 @@ import { TaskTimes } from '#core/workflow/status/task-times.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import { readRevision, readSlots, type ReadSlots, type RunPlace } from '#io/runs/redis/read-slots.ts';
+import { readRevision, readSlots, type ReadSlots, type RunLocation } from '#io/runs/redis/read-slots.ts';
 import { isKeptApart, outlined, plannedWorkflow } from '../../controllers/workflow/workflow-plan.ts';
 import type { HistoryDoor } from './history-places.ts';
 import type { ObjectlessDoor } from './objectless-door.ts';
@@ -29,7 +29,7 @@ import type { ObjectRef } from './served-resource.ts';
 export interface OpenRun {
   readonly run: RunSnapshot;
   /** Where its results and failures are stored. Undefined for a run that has not begun. */
-  readonly place: RunPlace | undefined;
+  readonly place: RunLocation | undefined;
 }
 
 /** How stale a returned run may be. */
@@ -49,13 +49,13 @@ export class RunDoor {
   readonly #client: KubeClient;
   readonly #door: Pick<QueueDoor, 'connect'>;
   readonly #history: HistoryDoor;
-  readonly #objectless: Pick<ObjectlessDoor, 'find' | 'places'>;
+  readonly #objectless: Pick<ObjectlessDoor, 'find' | 'locations'>;
   readonly #snapshots = new RunSnapshots();
 
   constructor(
     door: Pick<QueueDoor, 'connect'>,
     history: HistoryDoor,
-    objectless: Pick<ObjectlessDoor, 'find' | 'places'>,
+    objectless: Pick<ObjectlessDoor, 'find' | 'locations'>,
   ) {
     this.#objectless = objectless;
     this.#client = history.client;
@@ -139,8 +139,8 @@ export class RunDoor {
   async #small(workflow: Workflow): Promise<ReadSlots | undefined> {
     if (!isObjectless(workflow) || workflow.objectless.isSmall !== true) return undefined;
     const { namespace, uid } = workflow.metadata;
-    const places = await this.#objectless.places(namespace, []);
-    const { store } = places.find(({ connection }) => connection === workflow.objectless.connection) ?? {};
+    const locations = await this.#objectless.locations(namespace, []);
+    const { store } = locations.find(({ connection }) => connection === workflow.objectless.connection) ?? {};
     const stored = await store?.readState(workflow);
     return stored && { ...stored, run48: run48Of(uid) };
   }
@@ -148,8 +148,8 @@ export class RunDoor {
   /** Reads the offloaded canvas of a run, if it is too large for a Workflow. */
   async #apart(workflow: Workflow): Promise<string | undefined> {
     if (!isKeptApart(workflow)) return undefined;
-    const places = await this.#objectless.places(workflow.metadata.namespace, []);
-    const found = await Promise.all(places.map(({ store }) => store.apart(runUidOf(workflow))));
+    const locations = await this.#objectless.locations(workflow.metadata.namespace, []);
+    const found = await Promise.all(locations.map(({ store }) => store.apart(runUidOf(workflow))));
     return found.find((text) => text !== undefined);
   }
 

@@ -11,7 +11,7 @@ import {
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskResultSchema } from '#core/resources/queue-contents/task-result.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
-import { findKept, readKept, type ResultPlace } from '#io/results/redis/kept-results.ts';
+import { findKept, readKept, type ResultStoreLocation } from '#io/results/redis/kept-results.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import type { ContentsOptions } from './dead-letters.ts';
 import type { OpenQueue } from './queue-door.ts';
@@ -24,7 +24,7 @@ import type { ObjectRef, Page, Selection, ServedResource } from './served-resour
 const [MOST, LIST_BYTES, BYTES] = [500, 8 * 1024, 1024 * 1024];
 const [LIST_CHARACTERS, CHARACTERS] = [256, 64 * 1024];
 
-interface NamespacePlace extends ResultPlace {
+interface ResultLocation extends ResultStoreLocation {
   readonly namespace: string;
   /** The name of the connection Secret. */
   readonly connection: string;
@@ -50,13 +50,13 @@ export class TaskResults implements ServedResource<TaskResult> {
   async list({ namespace, labels, fields }: Selection): Promise<Page<TaskResult>> {
     const warnings: string[] = [];
     const items: TaskResult[] = [];
-    for (const place of await this.#places(namespace, warnings)) {
-      const ids = await findKept(place, MOST).catch((error: unknown) => {
-        warnings.push(whyNotListed(place, error));
+    for (const location of await this.#locations(namespace, warnings)) {
+      const ids = await findKept(location, MOST).catch((error: unknown) => {
+        warnings.push(whyNotListed(location, error));
         return [];
       });
-      if (ids.length === MOST) warnings.push(`connection ${place.connection} has more results; name the id of a task`);
-      items.push(...(await this.#show(await readKept(place, ids, LIST_BYTES), place, LIST_CHARACTERS)));
+      if (ids.length === MOST) warnings.push(`connection ${location.connection} has more results; name the id of a task`);
+      items.push(...(await this.#show(await readKept(location, ids, LIST_BYTES), location, LIST_CHARACTERS)));
     }
     const isWanted = ({ metadata, state, workflow = '' }: TaskResult): boolean =>
       isSelected(metadata.labels, labels) && isSelected({ 'metadata.name': metadata.name, state, workflow }, fields);
@@ -65,9 +65,9 @@ export class TaskResults implements ServedResource<TaskResult> {
 
   async get({ namespace, name }: ObjectRef): Promise<TaskResult | undefined> {
     const warnings: string[] = [];
-    for (const place of await this.#places(namespace, warnings)) {
-      const [kept] = await readKept(place, [name], BYTES);
-      if (kept !== undefined) return (await this.#show([kept], place, CHARACTERS))[0];
+    for (const location of await this.#locations(namespace, warnings)) {
+      const [kept] = await readKept(location, [name], BYTES);
+      if (kept !== undefined) return (await this.#show([kept], location, CHARACTERS))[0];
     }
     const [unreachable] = warnings;
     if (unreachable !== undefined) throw new ApiFailure('ServiceUnavailable', unreachable);
@@ -75,20 +75,20 @@ export class TaskResults implements ServedResource<TaskResult> {
   }
 
   /** Returns the result stores of a namespace's TaskQueues, each once. */
-  async #places(namespace: string | undefined, warnings: string[]): Promise<readonly NamespacePlace[]> {
-    const places = new Map<string, NamespacePlace>();
+  async #locations(namespace: string | undefined, warnings: string[]): Promise<readonly ResultLocation[]> {
+    const locations = new Map<string, ResultLocation>();
     const { door } = this.#options;
     await door.visit(await door.list(namespace), warnings, (queue) => {
-      const place = placeOf(queue);
-      places.set(`${place.namespace}/${place.connection}`, place);
+      const location = locationOf(queue);
+      locations.set(`${location.namespace}/${location.connection}`, location);
       return Promise.resolve(false);
     });
-    return [...places.values()];
+    return [...locations.values()];
   }
 
   async #show(
     all: readonly KeptResult[],
-    { namespace }: NamespacePlace,
+    { namespace }: ResultLocation,
     mostCharacters: number,
   ): Promise<TaskResult[]> {
     const run48s = all.map(({ id }) => decodeTaskId(id)?.run48);
@@ -102,12 +102,12 @@ export class TaskResults implements ServedResource<TaskResult> {
   }
 }
 
-function placeOf({ namespace, connection }: OpenQueue): NamespacePlace {
+function locationOf({ namespace, connection }: OpenQueue): ResultLocation {
   const { settings, ref, results } = connection;
   return { namespace, connection: ref.name, client: results, prefix: settings.resultKeyPrefix };
 }
 
-function whyNotListed({ connection }: NamespacePlace, error: unknown): string {
+function whyNotListed({ connection }: ResultLocation, error: unknown): string {
   if (!(error instanceof BrokerUnavailable)) throw error;
   const why = error.isForbidden ? 'its account may not list keys (SCAN)' : error.message;
   return `the results of connection ${connection} cannot be listed: ${why}; name the id of a task`;

@@ -1,6 +1,6 @@
 // Parses a list request for WorkflowTasks: validates its selectors, extracts the requested order and Workflows, and
 // encodes and decodes its continue token.
-import type { TaskPlace } from '#core/queue-contents/find-tasks.ts';
+import type { TaskCursor } from '#core/queue-contents/find-tasks.ts';
 import type { Requirement } from '#core/queue-contents/selector.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { decodeToken, encodeToken, invalidToken } from '../serving/continue-token.ts';
@@ -20,7 +20,7 @@ export interface TaskSelection {
 const liveStates: ReadonlySet<string> = new Set(['Waiting', 'Scheduled', 'Held', 'Queued', 'Running', 'Retrying']);
 
 /** Where a page ended: in which Workflow, and after which of its tasks. */
-export interface AfterTask extends TaskPlace, ObjectRef {}
+export interface AfterTask extends TaskCursor, ObjectRef {}
 
 const fields = ['workflow', 'state', 'task', 'member', 'path', 'name', 'metadata.name', 'metadata.namespace'];
 
@@ -38,19 +38,19 @@ export function taskSelectionOf({ labels, fields: asked, after }: Selection): Ta
   const isLive = wanted.some(
     ({ key, operator, values }) => key === 'state' && operator === 'In' && values.every((each) => liveStates.has(each)),
   );
-  return { wanted, failedFirst: orders.length > 0, workflows: named?.values, isLive, after: placeIn(after) };
+  return { wanted, failedFirst: orders.length > 0, workflows: named?.values, isLive, after: decodeTaskCursor(after) };
 }
 
-export function textOfPlace(place: AfterTask): string {
-  return encodeToken(place);
+export function encodeTaskCursor(cursor: AfterTask): string {
+  return encodeToken(cursor);
 }
 
-function placeIn(text: string | undefined): AfterTask | undefined {
+function decodeTaskCursor(text: string | undefined): AfterTask | undefined {
   if (text === undefined) return undefined;
   const { namespace, name, ...at } = decodeToken(text) as AfterTask;
   const { pass, step, member } = at;
-  const isPlace = [pass, step, member].every((each) => Number.isSafeInteger(each) && each >= -1);
-  if (isPlace && typeof namespace === 'string' && typeof name === 'string')
+  const isValid = [pass, step, member].every((each) => Number.isSafeInteger(each) && each >= -1);
+  if (isValid && typeof namespace === 'string' && typeof name === 'string')
     return { namespace, name, pass, step, member };
   throw invalidToken();
 }

@@ -1,9 +1,9 @@
 // Serves the WorkflowTask resource of the data API (`kubectl get workflowtasks`): one object for each task of a run,
 // built on request from the run's state in Redis, and paginated across runs.
 import { chunksOf } from '#core/base/chunks.ts';
-import { findTasks, type TaskPlace } from '#core/queue-contents/find-tasks.ts';
+import { findTasks, type TaskCursor } from '#core/queue-contents/find-tasks.ts';
 import { workflowTaskColumns, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
-import { namedTaskOf, placeName } from '#core/queue-contents/workflow-task-name.ts';
+import { namedTaskOf, taskPathName } from '#core/queue-contents/workflow-task-name.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { workflowTaskSchema } from '#core/resources/queue-contents/workflow-task.ts';
 import { memberOf } from '#core/workflow/state/begun-map.ts';
@@ -15,7 +15,7 @@ import type { QueueDoor } from './queue-door.ts';
 import type { OpenRun, RunDoor } from './run-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 import { TaskDetails, type WithStarts } from './task-details.ts';
-import { taskSelectionOf, textOfPlace, type AfterTask, type TaskSelection } from './task-selection.ts';
+import { taskSelectionOf, encodeTaskCursor, type AfterTask, type TaskSelection } from './task-selection.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
 const MOST = 10_000;
@@ -27,7 +27,7 @@ const PAGE_MS = 15_000;
 const AT_ONCE = 16;
 
 /** The cursor after the last task of a Workflow. */
-const behindAll: TaskPlace = { pass: 2, step: 0, member: 0 };
+const behindAll: TaskCursor = { pass: 2, step: 0, member: 0 };
 
 export interface WorkflowTasksOptions {
   readonly door: Pick<QueueDoor, 'list' | 'mayShow'>;
@@ -68,7 +68,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
       if (tasks.length > 0) items.push(...(await details.showAll(run, tasks)));
       const end = last ?? (performance.now() > endsAtMs ? behindAll : undefined);
       if (end === undefined) continue;
-      return { items, warnings: fewOf(warnings), next: textOfPlace({ ...end, ...ref }) };
+      return { items, warnings: fewOf(warnings), next: encodeTaskCursor({ ...end, ...ref }) };
     }
     return { items, warnings: fewOf(warnings) };
   }
@@ -155,11 +155,11 @@ function fewOf(warnings: readonly string[]): readonly string[] {
 }
 
 /** Finds a task by the path in its name. Returns undefined if there is none. */
-function taskAt({ run: { view } }: OpenRun, place: string): TaskSlot | undefined {
+function taskAt({ run: { view } }: OpenRun, pathName: string): TaskSlot | undefined {
   const { plan, state } = view;
-  const positions = place.split('.').flatMap((word) => (/^\d+$/.test(word) ? [Number(word)] : []));
+  const positions = pathName.split('.').flatMap((word) => (/^\d+$/.test(word) ? [Number(word)] : []));
   for (const step of plan.steps) {
-    if (step.kind !== 'Task' || placeName(step, positions) !== place) continue;
+    if (step.kind !== 'Task' || taskPathName(step, positions) !== pathName) continue;
     const member = memberOf(plan, state.maps, step.index, positions);
     return member === undefined ? undefined : { step, member, at: slotOf(plan, state.maps, step.index, member) };
   }

@@ -27,7 +27,7 @@ export function isAttemptWanted({ isWanted }: TaskSelection, attempt: TaskAttemp
 }
 
 /** Returns the attempts that may belong on a page. Some may be returned twice. */
-export async function attemptsOfPlace(
+export async function searchAttempts(
   { kept, namespace }: RecordLocation,
   page: AskedAttempts,
 ): Promise<{ readonly items: readonly TaskAttempt[]; readonly warnings: readonly string[] }> {

@@ -50,11 +50,11 @@ export class PoolCosts implements ServedResource<PoolCost> {
     const days = Array.from({ length: Math.max(0, last - first + 1) }, (_, at) => first + at);
     const sums = new Map<string, { readonly namespace: string; readonly pool: string; readonly use: PoolUse }>();
     // Gaps in the attempt record need no warning here, because they show in the category `unknown`.
-    const visited = await this.#records.visit({ namespace, sinceMs: nowMs }, async (place) => {
-      const read = await Promise.all(days.map((day) => place.kept.costs.pools(day)));
+    const visited = await this.#records.visit({ namespace, sinceMs: nowMs }, async (location) => {
+      const read = await Promise.all(days.map((day) => location.kept.costs.pools(day)));
       for (const [pool, use] of read.flatMap((pools) => [...pools])) {
-        const key = `${place.namespace} ${pool}`;
-        sums.set(key, { namespace: place.namespace, pool, use: addPoolUse(sums.get(key)?.use ?? emptyPoolUse(), use) });
+        const key = `${location.namespace} ${pool}`;
+        sums.set(key, { namespace: location.namespace, pool, use: addPoolUse(sums.get(key)?.use ?? emptyPoolUse(), use) });
       }
       return undefined;
     });

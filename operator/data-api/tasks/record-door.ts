@@ -38,7 +38,7 @@ export class RecordDoor {
   /** Calls `work` for each store of a namespace, or of all namespaces. `work` may resolve to warnings of its own. */
   visit(
     { namespace, sinceMs }: { readonly namespace: string | undefined; readonly sinceMs?: number | undefined },
-    work: (place: RecordLocation) => Promise<readonly string[] | undefined>,
+    work: (location: RecordLocation) => Promise<readonly string[] | undefined>,
   ): Promise<Visited> {
     return visitResults(this.#door, namespace, async (connection, home, inUseSinceMs) => {
       const kept = await this.keptOf(connection);

@@ -17,7 +17,7 @@ import { attemptRings, findTraceback, searchNames, searchRing } from '#io/attemp
 import type { ContentsOptions } from '../contents/dead-letters.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
 import { invalidToken } from '../serving/continue-token.ts';
-import { attemptsOfPlace, isAttemptWanted } from './attempts-of-place.ts';
+import { searchAttempts, isAttemptWanted } from './attempts-of-place.ts';
 import { askedIn, foundOrUnavailable, type RecordDoor, type RecordLocation } from './record-door.ts';
 
 const [usualPage, largestPage] = [500, 2_000];
@@ -57,8 +57,8 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
     const [nowMs, size, after] = [Date.now(), Math.min(limit, largestPage), orderIn(selection.after)];
     const asked = askedIn(selection, selectors, nowMs);
     let found: readonly TaskAttempt[] = [];
-    const { warnings } = await this.#records.visit({ namespace, sinceMs: asked.sinceMs }, async (place) => {
-      const own = await attemptsOfPlace(place, { asked, after, most: size + 1, nowMs });
+    const { warnings } = await this.#records.visit({ namespace, sinceMs: asked.sinceMs }, async (location) => {
+      const own = await searchAttempts(location, { asked, after, most: size + 1, nowMs });
       found = found.concat(own.items);
       return own.warnings;
     });
@@ -80,8 +80,8 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
 
   async get({ namespace, name }: ObjectRef): Promise<TaskAttempt | undefined> {
     const found: TaskAttempt[] = [];
-    const visited = await this.#records.visit({ namespace }, async (place) => {
-      found.push(...(await findIn(place, name)));
+    const visited = await this.#records.visit({ namespace }, async (location) => {
+      found.push(...(await findIn(location, name)));
       return undefined;
     });
     const isWanted = ({ metadata, taskId }: TaskAttempt): boolean => metadata.name === name || taskId === name;

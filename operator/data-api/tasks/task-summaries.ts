@@ -71,7 +71,7 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
     const { namespace, nowMs, sinceMs = nowMs - usualMs, withSeries } = asked;
     const steps = stepsSince(sinceMs, nowMs);
     const facts = new Map<string, TaskFacts>();
-    const visited = await this.#records.visit({ namespace, sinceMs }, (place) => gather(facts, place, steps, asked));
+    const visited = await this.#records.visit({ namespace, sinceMs }, (location) => gather(facts, location, steps, asked));
     const ordered = [...facts].sort(([one], [other]) => (one < other ? -1 : 1));
     const tooOld =
       nowMs - sinceMs > keptLimits.ageMs ? [`figures are kept for ${keptLimits.ageMs / 3_600_000} hours`] : [];

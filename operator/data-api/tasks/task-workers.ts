@@ -41,9 +41,9 @@ export class TaskWorkers implements ServedResource<TaskWorker> {
 
   async #all(namespace: string | undefined): Promise<Visited & { readonly items: readonly TaskWorker[] }> {
     const [items, nowMs] = [[] as TaskWorker[], Date.now()];
-    const visited = await this.#records.visit({ namespace, sinceMs: nowMs }, async (place) => {
-      for (const worker of (await place.kept.read('workers')).values())
-        items.push(showWorker(worker, place.namespace, nowMs));
+    const visited = await this.#records.visit({ namespace, sinceMs: nowMs }, async (location) => {
+      for (const worker of (await location.kept.read('workers')).values())
+        items.push(showWorker(worker, location.namespace, nowMs));
       return undefined;
     });
     return { ...visited, items: items.sort((one, other) => (one.metadata.uid < other.metadata.uid ? -1 : 1)) };

@@ -1,7 +1,7 @@
 // Iterates over the distinct result backends (Redis) that the TaskQueues of a namespace use, for the data API's
 // resources about attempts and logs. Connections that fail become warnings, so that the others are still read.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { resultsPlaceOf, type OpenConnection } from '../../connections/connection-state.ts';
+import { resultsLocationOf, type OpenConnection } from '../../connections/connection-state.ts';
 import type { QueueDoor } from '../contents/queue-door.ts';
 
 export interface Visited {
@@ -26,7 +26,7 @@ export async function visitResults(
   const ordered = [...oldestOfEach].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, queue]) => queue);
   const [seen, failures, warnings] = [new Set<string>(), [] as string[], new Set<string>()];
   await door.visit(ordered, failures, async ({ connection, namespace: home }, oldest) => {
-    const key = `${home} ${resultsPlaceOf(connection)}`;
+    const key = `${home} ${resultsLocationOf(connection)}`;
     if (seen.has(key)) return false;
     seen.add(key);
     for (const warning of (await work(connection, home, createdAtMs(oldest))) ?? [])

@@ -12,7 +12,7 @@ import { resources } from '#io/kube/resource.ts';
 import { endDrop } from '../../dropping/end-drop.ts';
 import { queuesWithOwnResults } from '../../observed/own-results.ts';
 import type { ContentsOptions } from '../contents/dead-letters.ts';
-import { placeNamed, type NamedPlace } from '../contents/find-entry-of.ts';
+import { resolveEntryName, type ResolvedEntry } from '../contents/find-entry-of.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
 import { alone } from '../contents/shown-arguments.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
@@ -44,21 +44,21 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
   }
 
   async get(ref: ObjectRef): Promise<QueuedTask | undefined> {
-    const place = await placeNamed(this.#options, ref);
-    const [found] = (place && (await stepTo(place, false)))?.found ?? [];
-    if (place === undefined || found === undefined) return undefined;
-    const [task] = await this.#options.workflows.nameIn([showQueuedTask(found, place.taskQueue, alone, Date.now())]);
+    const resolved = await resolveEntryName(this.#options, ref);
+    const [found] = (resolved && (await stepTo(resolved, false)))?.found ?? [];
+    if (resolved === undefined || found === undefined) return undefined;
+    const [task] = await this.#options.workflows.nameIn([showQueuedTask(found, resolved.taskQueue, alone, Date.now())]);
     return task;
   }
 
   async remove(ref: ObjectRef): Promise<boolean> {
-    const place = await placeNamed(this.#options, ref);
-    if (place === undefined) return false;
+    const resolved = await resolveEntryName(this.#options, ref);
+    if (resolved === undefined) return false;
     const end = await this.#ending(ref.namespace);
-    const step = await stepTo(place, true);
+    const step = await stepTo(resolved, true);
     if (step === undefined) return false;
     if (step.drop === undefined) throw new ApiFailure('Invalid', stayedText(1));
-    await end(step.drop, place.queue, place.taskQueue);
+    await end(step.drop, resolved.queue, resolved.taskQueue);
     this.#options.gone.add(ref);
     return true;
   }
@@ -88,7 +88,7 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
 }
 
 /** Advances a search until it reaches the message with this mark. */
-async function stepTo({ queue, mark }: NamedPlace, drops: boolean): Promise<SearchStep | undefined> {
+async function stepTo({ queue, mark }: ResolvedEntry, drops: boolean): Promise<SearchStep | undefined> {
   const search = queue.contents.waiting.search({ matches: (each) => each.mark === mark, withMarks: true, drops });
   for (;;) {
     const step = await search.next(1);

@@ -9,7 +9,7 @@ import { stepAt, type MapStep, type TaskStep } from '#core/canvas/plan.ts';
 import { joinedItems } from '#core/celery/list-parts.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { callOf, callWithItems, orByReference, type Call } from '#core/workflow/publish/call.ts';
-import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { groupingOf } from '#core/workflow/state/item-groups.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import { TextsLeft, type LeftTexts } from '#core/workflow/state/left-texts.ts';
@@ -58,7 +58,7 @@ export function entryKeysOf({ key, items }: Keys): readonly string[] {
 
 /** Undefined if the task of this slot has no `cache`. */
 export function cachedTaskAt({ plan, state }: RunView, at: number): CachedTask | undefined {
-  const { step: index, member } = placeOfSlot(state.maps, at);
+  const { step: index, member } = stepMemberOfSlot(state.maps, at);
   const step = stepAt(plan, index);
   return step.kind === 'Task' && step.cache !== undefined ? { at, step, member, policy: step.cache } : undefined;
 }

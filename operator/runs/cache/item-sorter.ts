@@ -4,7 +4,7 @@ import { limits } from '#core/base/limits.ts';
 import { areTooManyItems } from '#core/cache/cache-entry.ts';
 import { cachedItemsOf, type CachedItems } from '#core/cache/uses-cache.ts';
 import type { GroupsOf } from '#core/workflow/decide/begin-maps.ts';
-import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { encodeGroups, itemGroups, itemIndexes } from '#core/workflow/state/item-groups.ts';
 import { memberCount, textsOfItems } from '#core/workflow/state/items.ts';
 import { TextsLeft } from '#core/workflow/state/left-texts.ts';
@@ -107,7 +107,7 @@ export class ItemSorter {
   }
 
   #stepAt(slot: number): number {
-    return placeOfSlot(this.#run.view.state.maps, slot).step;
+    return stepMemberOfSlot(this.#run.view.state.maps, slot).step;
   }
 
   /** Undefined for a map whose items need no groups. */
@@ -138,7 +138,7 @@ export class ItemSorter {
     const cached = this.#itemsOf(this.#stepAt(slot));
     if (cached === undefined) return false;
     const { map, step, policy } = cached;
-    const task = { at: step.index, step, policy, member: placeOfSlot(view.state.maps, slot).member };
+    const task = { at: step.index, step, policy, member: stepMemberOfSlot(view.state.maps, slot).member };
     const all = itemsOfMap(view.plan, view.state, map, task.member);
     if (areTooManyItems(memberCount(map, all), map.chunk ?? 1, this.#ports.cache.bounds)) return false;
     const of = this.#maps.get(slot) ?? { groups: new Uint16Array(all.count), sorted: 0, news: new Set<number>() };

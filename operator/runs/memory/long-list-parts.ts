@@ -5,7 +5,7 @@ import { joinsOf } from '#core/canvas/joins.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { hasReference } from '#core/celery/large-value.ts';
 import type { Recorded } from '#core/workflow/state/advance.ts';
-import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { slotCount } from '#core/workflow/state/layout.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 
@@ -19,6 +19,6 @@ const leastLength = 16 * 1024;
 export function partsOfLongLists(plan: Plan, state: RunState, records: readonly Recorded[]): readonly Recorded[] {
   if (state.hasValueStore !== true) return [];
   const least = Math.max(leastLength, (state.listCharacters ?? limits.listBytes) / slotCount(plan, state.maps));
-  const isJoined = (at: number): boolean => joinsOf(plan).get(placeOfSlot(state.maps, at).step)?.isWhole === true;
+  const isJoined = (at: number): boolean => joinsOf(plan).get(stepMemberOfSlot(state.maps, at).step)?.isWhole === true;
   return records.filter(({ at, keep = '' }) => (keep.length > least || hasReference(keep)) && isJoined(at));
 }

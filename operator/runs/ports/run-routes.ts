@@ -3,7 +3,7 @@ import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { readSlot, type Slot } from '#core/workflow/state/slots.ts';
-import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { isRoute, RoutesOfTurn, type Route, type Router } from './route.ts';
 
 /** Routes follow the current TaskQueues, so they may differ from those at the time of publishing. */
@@ -21,12 +21,12 @@ export class RunRoutes {
 
   /** The route of a slot's task; undefined while there is none. */
   find({ plan, state }: Pick<RunView, 'plan' | 'state'>, slot: number, routes = this.ofTurn()): Route | undefined {
-    return routeOf(stepAt(plan, placeOfSlot(state.maps, slot).step), readSlot(state.slots, slot), routes);
+    return routeOf(stepAt(plan, stepMemberOfSlot(state.maps, slot).step), readSlot(state.slots, slot), routes);
   }
 
   /** Why a slot's task has no route; undefined if it has one. */
   whyNone({ plan, state }: Pick<RunView, 'plan' | 'state'>, slot: number): string | undefined {
-    const step = stepAt(plan, placeOfSlot(state.maps, slot).step);
+    const step = stepAt(plan, stepMemberOfSlot(state.maps, slot).step);
     const found = step.kind === 'Task' ? this.ofTurn().find(step, readSlot(state.slots, slot)) : undefined;
     return found === undefined || isRoute(found) ? undefined : found.message;
   }
@@ -38,7 +38,7 @@ export class RunRoutes {
   findLanded(plan: Plan, { state, before }: Decision, slot: number, routes: RoutesOfTurn): Route | undefined {
     const bytes = before.get(slot);
     if (bytes === undefined) return undefined;
-    return routeOf(stepAt(plan, placeOfSlot(state.maps, slot).step), readSlot(bytes, 0), routes);
+    return routeOf(stepAt(plan, stepMemberOfSlot(state.maps, slot).step), readSlot(bytes, 0), routes);
   }
 }
 

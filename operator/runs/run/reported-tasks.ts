@@ -7,7 +7,7 @@ import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { taskIdOf, type RunIdentity } from '#core/workflow/publish/message.ts';
 import type { Recorded } from '#core/workflow/state/advance.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
-import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { isInFlight, readSlot, slotStateAt, tickMs, type Slot } from '#core/workflow/state/slots.ts';
 import type { Route } from '../ports/route.ts';
 import type { DueAttempt } from '../window/due-attempts.ts';
@@ -152,10 +152,10 @@ function tracedTask(
   { attempt }: Slot,
   [start, end]: readonly [start: number, end: number],
 ): TracedTask {
-  const place = placeOfSlot(state.maps, at);
-  const step = stepAt(plan, place.step);
+  const position = stepMemberOfSlot(state.maps, at);
+  const step = stepAt(plan, position.step);
   return {
-    ...{ id: taskIdOf(identity, { ...place, attempt }), round: identity.round },
+    ...{ id: taskIdOf(identity, { ...position, attempt }), round: identity.round },
     task: step.kind === 'Task' ? step.task : step.kind,
     ...{ startMs: begunAtMs + start * tickMs, endMs: begunAtMs + end * tickMs },
   };

@@ -19,7 +19,7 @@ import type { QueueRetry } from '#core/workflow/decide/record.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 import type { KeptText } from '#core/workflow/state/left-texts.ts';
 import { slotBytes, slotStateAt, tickMs, ticksSince, writeSlot, type Moment } from '#core/workflow/state/slots.ts';
-import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { HeldRoom } from '../memory/held-room.ts';
 import { KeptTexts } from '../memory/kept-texts.ts';
 import { partsOfLongLists } from '../memory/long-list-parts.ts';
@@ -212,7 +212,7 @@ export class RunMemory {
     const counts = new Map(dueCounts);
     const alike = alikeOf(this.plan);
     for (const at of published) {
-      const step = stepAt(this.plan, placeOfSlot(this.#state.maps, at).step);
+      const step = stepAt(this.plan, stepMemberOfSlot(this.#state.maps, at).step);
       const way = dueWay(alike, step, this.#state.slots, at);
       counts.set(way, (counts.get(way) ?? 1) - 1);
     }

@@ -30,7 +30,7 @@ function newerAttempt(driver: DrivenRun, { step, member, attempt }: Observation)
   if (planned === undefined || at === undefined) return undefined;
   const slot = readSlot(slots, at);
   if (!isInFlight(slot.state) || slot.attempt <= attempt) return undefined;
-  const place = { step, member, attempt: slot.attempt };
-  const messageId = messageIdOf(identity, place, slot);
-  return { driver, slot: at, ...place, id: messageId, messageId };
+  const position = { step, member, attempt: slot.attempt };
+  const messageId = messageIdOf(identity, position, slot);
+  return { driver, slot: at, ...position, id: messageId, messageId };
 }

@@ -62,9 +62,9 @@ export class RevokedMessages {
     const at = taskSlotOf(view.plan, view.state.maps, fields);
     if (at === undefined || isCalledOff(view.plan, view.state, fields)) return undefined;
     const slot = readSlot(view.state.slots, at);
-    const place = { step: fields.step, member: fields.member, attempt: slot.attempt };
-    if (!isInFlight(slot.state) || taskIdOf(identity, place) !== id) return undefined;
-    return { driver, slot: at, ...place, id, messageId: messageIdOf(identity, place, slot) };
+    const position = { step: fields.step, member: fields.member, attempt: slot.attempt };
+    if (!isInFlight(slot.state) || taskIdOf(identity, position) !== id) return undefined;
+    return { driver, slot: at, ...position, id, messageId: messageIdOf(identity, position, slot) };
   }
 }
 

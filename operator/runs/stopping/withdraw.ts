@@ -4,7 +4,7 @@ import { errorText } from '#core/base/error-text.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { messageIdOf } from '#core/workflow/publish/message.ts';
 import { isInFlight, readSlot, slotBytes, slotStateAt } from '#core/workflow/state/slots.ts';
-import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { outboxMessageOf } from '../run/outbox.ts';
 import { byQueue, type Outstanding } from '../run/outstanding.ts';
@@ -110,7 +110,7 @@ function inFlightIds(run48: string, { head, slots, maps }: StoredRun): readonly 
   const identity = { uid: head.uid, run48, round: head.round, roundsAt: head.roundsAt };
   return Array.from({ length: slots.length / slotBytes }, (_, at) => at)
     .filter((at) => isInFlight(slotStateAt(slots, at)))
-    .map((at) => messageIdOf(identity, placeOfSlot(maps, at), readSlot(slots, at)));
+    .map((at) => messageIdOf(identity, stepMemberOfSlot(maps, at), readSlot(slots, at)));
 }
 
 /** Asks workers to stop these tasks. Returns whether the broker accepted the request. */

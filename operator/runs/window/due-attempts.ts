@@ -6,7 +6,7 @@ import { dueWay, stepOfWay } from '#core/workflow/evaluate/due-way.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { isInFlight, readSlot, slotStateAt } from '#core/workflow/state/slots.ts';
-import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { isRoute, type NoRoute, type Route, type RoutesOfTurn } from '../ports/route.ts';
 import { usualPriority } from './window.ts';
 
@@ -68,17 +68,17 @@ class DueAttemptList {
   readonly named = new Map<number, number>();
   readonly stranded: number[] = [];
   blocked: Blocked | undefined;
-  #places: number;
+  #permits: number;
 
-  constructor(places: number) {
-    this.#places = Math.max(0, places);
+  constructor(permits: number) {
+    this.#permits = Math.max(0, permits);
   }
 
   /** Returns how many of `count` attempts `maxParallel` allows. Handlers are always allowed. */
   take({ role }: TaskStep, count: number): number {
     if (role !== 'Member') return count;
-    const taken = Math.min(count, this.#places);
-    this.#places -= taken;
+    const taken = Math.min(count, this.#permits);
+    this.#permits -= taken;
     return taken;
   }
 
@@ -94,8 +94,8 @@ function addNamed(
   { at, routes }: { readonly at: number; readonly routes: RoutesOfTurn },
 ): void {
   const { state } = view;
-  const place = placeOfSlot(state.maps, at);
-  const step = taskAt(view, place.step);
+  const position = stepMemberOfSlot(state.maps, at);
+  const step = taskAt(view, position.step);
   const slot = readSlot(state.slots, at);
   const route = routes.find(step, slot);
   const way = dueWay(alikeOf(view.plan), step, state.slots, at);
@@ -107,7 +107,7 @@ function addNamed(
   }
   if (list.take(step, 1) === 0) return;
   const priority = priorityOf(step, route);
-  list.attempts.push({ at, step, member: place.member, route, priority });
+  list.attempts.push({ at, step, member: position.member, route, priority });
   list.add(route.queue, priority, 1);
 }
 

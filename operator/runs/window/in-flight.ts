@@ -64,9 +64,9 @@ export class InFlight {
 
   /** Acquires permits, and returns the due attempts that may be published now, at most `maxCount`. */
   granted({ counts, attempts }: DueAttempts, most: number): readonly DueAttempt[] {
-    const places = this.#kept;
+    const permits = this.#kept;
     this.#kept = new Map();
-    this.#window.request(this.#uid, withoutPlaced(counts, places));
+    this.#window.request(this.#uid, withoutPlaced(counts, permits));
     const granted: DueAttempt[] = [];
     const grants = new Map<string, Grant>();
     let grant: Grant | undefined;
@@ -74,7 +74,7 @@ export class InFlight {
       if (granted.length >= most) break;
       if (grant === undefined || !isFor(grant, attempt)) {
         const key = keyOf(attempt);
-        const kept = places.get(key) ?? 0;
+        const kept = permits.get(key) ?? 0;
         grant = grants.get(key) ?? this.#grant(attempt, { attempts, kept, most: most - granted.length });
         grants.set(key, grant);
       }
@@ -83,8 +83,8 @@ export class InFlight {
       grant.left -= 1;
       grant.ahead -= 1;
     }
-    for (const [key, { left }] of grants) places.set(key, left);
-    this.#giveBack(places);
+    for (const [key, { left }] of grants) permits.set(key, left);
+    this.#giveBack(permits);
     return granted;
   }
 
@@ -132,8 +132,8 @@ export class InFlight {
     return { queue, priority, left: kept + count, ahead: this.#window.grantAhead(this.#uid, queue, count) };
   }
 
-  #giveBack(places: ReadonlyMap<string, number>): void {
-    for (const [key, left] of places) {
+  #giveBack(permits: ReadonlyMap<string, number>): void {
+    for (const [key, left] of permits) {
       if (left > 0) this.#window.giveBack(this.#uid, key.slice(key.indexOf('/') + 1), left);
     }
   }
@@ -148,10 +148,10 @@ function keyOf({ route, priority }: DueAttempt): string {
 }
 
 /** The due attempts by queue and priority, excluding those that already have a permit. */
-function withoutPlaced(counts: DueAttempts['counts'], places: ReadonlyMap<string, number>): DueAttempts['counts'] {
-  if (places.size === 0) return counts;
+function withoutPlaced(counts: DueAttempts['counts'], permits: ReadonlyMap<string, number>): DueAttempts['counts'] {
+  if (permits.size === 0) return counts;
   const less = (queue: string, priority: number, count: number): number =>
-    Math.max(0, count - (places.get(`${priority}/${queue}`) ?? 0));
+    Math.max(0, count - (permits.get(`${priority}/${queue}`) ?? 0));
   return new Map(
     [...counts].map(([queue, byPriority]) => [
       queue,

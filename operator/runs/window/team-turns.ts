@@ -38,15 +38,15 @@ export class TeamTurns {
    * Divides permits among the next teams and runs in round-robin order, and marks them as served. `mayHave` restricts
    * which runs are eligible (default: all).
    */
-  share(places: number, mayHave = (_part: Part): boolean => true): readonly (readonly [bid: Bid, share: number])[] {
+  share(permits: number, mayHave = (_part: Part): boolean => true): readonly (readonly [bid: Bid, share: number])[] {
     const wantedBy = ({ wanted, allotted, part }: Bid): number => (mayHave(part) ? wanted - allotted : 0);
-    const most = Math.max(places, MOST_COMPARED);
+    const most = Math.max(permits, MOST_COMPARED);
     const teams = this.#teams.first(most).map((team) => ({ team, bids: this.#bids.get(team)?.first(most) ?? [] }));
     const claims = teams.map(({ team, bids }) => ({
       held: team.held,
       wanted: bids.reduce((sum, bid) => sum + wantedBy(bid), 0),
     }));
-    const ofTeams = shareFairly(places, claims);
+    const ofTeams = shareFairly(permits, claims);
     return teams.flatMap(({ team, bids }, at) => {
       const ofTeam = ofTeams[at] ?? 0;
       if (ofTeam === 0) return [];

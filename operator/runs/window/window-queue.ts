@@ -161,9 +161,9 @@ export class WindowQueue {
     const open = priorities.flatMap((priority) => this.#turns.get(priority) ?? []).filter((turns) => !turns.isEmpty);
     if (this.lines !== undefined) return this.#dealLines(open, this.lines, { slots, nowMs });
     for (const turns of open) {
-      const places = room();
-      if (places <= 0) break;
-      for (const [bid, share] of turns.share(places)) dealt.push(this.#reserve(bid, share, nowMs));
+      const permits = room();
+      if (permits <= 0) break;
+      for (const [bid, share] of turns.share(permits)) dealt.push(this.#reserve(bid, share, nowMs));
     }
     // Narrow runs need not wait until a wide one frees capacity. While nobody takes messages, as when all workers have
     // long tasks, only a fixed number may exceed the limit, however many runs there are.
@@ -200,8 +200,8 @@ export class WindowQueue {
     const share = (room: number, mayHave?: (part: Part) => boolean): void => {
       for (const turns of open) {
         if (room <= this.#allotted) return;
-        for (const [bid, places] of turns.share(room - this.#allotted, mayHave))
-          dealt.push(this.#reserve(bid, places, now.nowMs));
+        for (const [bid, permits] of turns.share(room - this.#allotted, mayHave))
+          dealt.push(this.#reserve(bid, permits, now.nowMs));
       }
     };
     const known = { ...lines, unsorted: lines.unsorted + this.#grantedSince + this.#grantedBefore };
@@ -255,15 +255,15 @@ export class WindowQueue {
     return bid;
   }
 
-  #keep(bid: Bid, places: number, nowMs?: number): void {
-    this.#allotted += places - bid.allotted;
-    this.#hold(bid.part, { inFlight: bid.part.inFlight, allotted: bid.part.allotted + places - bid.allotted });
-    bid.allotted = places;
+  #keep(bid: Bid, permits: number, nowMs?: number): void {
+    this.#allotted += permits - bid.allotted;
+    this.#hold(bid.part, { inFlight: bid.part.inFlight, allotted: bid.part.allotted + permits - bid.allotted });
+    bid.allotted = permits;
     if (nowMs !== undefined) {
       bid.allottedAtMs = nowMs;
       this.#kept.delete(bid);
     }
-    if (places === 0) this.#kept.delete(bid);
+    if (permits === 0) this.#kept.delete(bid);
     else this.#kept.add(bid);
   }
 

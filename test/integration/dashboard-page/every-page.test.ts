@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { pageNames, placeOf } from '../../../dashboard/page/address/routes.ts';
+import { pageNames, parseRoute } from '../../../dashboard/page/address/routes.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
 import { tourDashboard, type Sights } from '../../support/dashboard-tour.ts';
 import { redisClient } from '../../support/run-stores.ts';
@@ -209,7 +209,7 @@ test('on every page and screen, with long values, no text overprints another and
   const page = await open('#/', 'admin');
   const visited = new Set<string>();
   await tourDashboard(page, await fill(page), async (address) => {
-    visited.add(placeOf(address).page);
+    visited.add(parseRoute(address).page);
     for (const { width, colorScheme } of screens) {
       await page.setViewportSize({ width, height: 900 });
       await page.emulateMedia({ colorScheme });

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { identitySourceOf } from '#core/connection/pod-identity.ts';
-import { parseObjectPlace } from '#core/connection/value-address.ts';
+import { parseObjectStoreLocation } from '#core/connection/value-address.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 import { TemporaryKeys } from '#io/values/s3/temporary-keys.ts';
 
@@ -24,14 +24,14 @@ async function failingWith(status: number, code: string): Promise<string> {
 }
 
 test.each(Object.entries(cases.domains))('S3 and STS of %s are below %s', (region, domain) => {
-  expect(parseObjectPlace(`s3://bucket?region=${region}`)).toMatchObject({ value: { host: `s3.${region}.${domain}` } });
+  expect(parseObjectStoreLocation(`s3://bucket?region=${region}`)).toMatchObject({ value: { host: `s3.${region}.${domain}` } });
   const env = { AWS_ROLE_ARN: 'role', AWS_WEB_IDENTITY_TOKEN_FILE: 'token', AWS_REGION: region };
   expect(identitySourceOf(env)?.url).toBe(`https://sts.${region}.${domain}`);
 });
 
 test.each(cases.storeErrors)("the store's %i %s is a refusal: %s; the advice has %j", async (...row) => {
   const [status, code, isRefusal, advice] = row;
-  const place = parseObjectPlace(`s3://bucket?endpoint=${await failingWith(status, code)}`);
+  const place = parseObjectStoreLocation(`s3://bucket?endpoint=${await failingWith(status, code)}`);
   if (!place.ok) throw new Error(place.error);
   const store = new S3ValueStore({ address: { ...place.value, accessKey: 'a', secretKey: 'b' } });
   const failure = store.get({ run: 'run', digest: '0' });

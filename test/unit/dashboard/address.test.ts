@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { addressOf, addressWith, placeOf } from '../../../dashboard/page/address/routes.ts';
+import { addressOf, addressWith, parseRoute } from '../../../dashboard/page/address/routes.ts';
 
 test('an address leads back to the place that it was made from', () => {
   const name = 'nightly/100% #1?';
   const address = addressOf('workflow', { namespace: 'ml', name }, { step: 'spec.chain[1].group[0]' });
-  expect(placeOf(address)).toEqual({
+  expect(parseRoute(address)).toEqual({
     page: 'workflow',
     parameters: { namespace: 'ml', name },
     query: { step: 'spec.chain[1].group[0]' },
@@ -13,12 +13,12 @@ test('an address leads back to the place that it was made from', () => {
 
 test('an address that leads nowhere, or that somebody mistyped, gives the overview', () => {
   for (const hash of ['', '#', '#/', '#/nowhere', '#/workflows/ml/a/b'])
-    expect(placeOf(hash)).toMatchObject({ page: 'overview' });
-  expect(placeOf('#/workflows/ml/100%')).toMatchObject({ page: 'workflow', parameters: { name: '100%' } });
+    expect(parseRoute(hash)).toMatchObject({ page: 'overview' });
+  expect(parseRoute('#/workflows/ml/100%')).toMatchObject({ page: 'workflow', parameters: { name: '100%' } });
 });
 
 test('a filter is changed alone, and an empty one leaves the address', () => {
-  const place = placeOf('#/workflows?show=failed&q=train');
+  const place = parseRoute('#/workflows?show=failed&q=train');
   expect(addressWith(place, { q: 'a b' })).toBe('#/workflows?show=failed&q=a+b');
   expect(addressWith(place, { q: '', show: '' })).toBe('#/workflows');
 });

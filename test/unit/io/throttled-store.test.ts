@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { errorText } from '#core/base/error-text.ts';
-import { parseObjectPlace } from '#core/connection/value-address.ts';
+import { parseObjectStoreLocation } from '#core/connection/value-address.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 
 const digest = 'a'.repeat(64);
@@ -22,7 +22,7 @@ test.each([
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
-  const place = parseObjectPlace(`s3://bucket?endpoint=http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const place = parseObjectStoreLocation(`s3://bucket?endpoint=http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   if (!place.ok) throw new Error(place.error);
   const store = new S3ValueStore({ address: { ...place.value, accessKey: 'a', secretKey: 'b' } });
   const upload = store.put({ run: 'run', digest }, Buffer.from('[]'));

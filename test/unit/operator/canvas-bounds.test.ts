@@ -6,7 +6,7 @@ import { HeldCanvases } from '#io/brokers/rabbitmq/held-canvases.ts';
 import { judgeTakesCanvases } from '#operator/conditions/takes-canvases.ts';
 import { noLoad, roomOf, type Load } from '#operator/controllers/canvas/canvas-room.ts';
 import { InnerCanvases } from '#operator/controllers/canvas/inner-canvases.ts';
-import { LentPlaces } from '#operator/controllers/canvas/lent-places.ts';
+import { PermitLoans } from '#operator/controllers/canvas/lent-places.ts';
 import { canvasFacts } from '../../support/sent-canvas.ts';
 
 const queueWith = (canvases: object): TaskQueue => ({
@@ -37,7 +37,7 @@ test.each([
 });
 
 test('a place comes back only when the last run that it was lent on to has ended', () => {
-  const lent = new LentPlaces();
+  const lent = new PermitLoans();
   lent.lend('outer', 'middle');
   lent.lend('middle', 'inner');
   lent.collect((name) => name !== 'middle');

@@ -124,8 +124,8 @@ test.each([
 });
 
 test.each([
-  { why: 'works and leads here', state: { state: 'Ready', connection: { rulesPlace: 'here' } }, stay: true },
-  { why: 'works and leads elsewhere', state: { state: 'Ready', connection: { rulesPlace: 'there' } }, stay: false },
+  { why: 'works and leads here', state: { state: 'Ready', connection: { rulesLocation: 'here' } }, stay: true },
+  { why: 'works and leads elsewhere', state: { state: 'Ready', connection: { rulesLocation: 'there' } }, stay: false },
   { why: 'is away for a moment', state: { state: 'Failed', failure: { reason: 'BrokerUnreachable' } }, stay: true },
   { why: 'does not exist', state: { state: 'Failed', failure: { reason: 'ConnectionNotFound' } }, stay: false },
 ])('it is $stay that the rules of a TaskQueue on another connection stay, if that $why', ({ state, stay }) => {
@@ -134,7 +134,7 @@ test.each([
   const reflectors = { taskQueues, workerPools: { group: () => [] } };
   const deps = { reflectors, connections: { get: () => state }, depths: {} } as unknown as JobDeps;
   const attempt = vi.fn();
-  const scope = { connection: { ref, rulesPlace: 'here' }, attempt, note: vi.fn() } as unknown as JobScope;
+  const scope = { connection: { ref, rulesLocation: 'here' }, attempt, note: vi.fn() } as unknown as JobScope;
   const reading = { ...readingOf({}), waiting: new Map(), linedQueues: new Set(['q']) };
   const work = tendLines(deps, () => [])?.onConnection?.(scope);
   work?.see?.({ ref, reading, queues: new Set(), podUids: new Set() });

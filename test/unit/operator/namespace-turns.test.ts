@@ -1,6 +1,6 @@
 import { setImmediate as tick } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { sparePlaces } from '#core/base/namespace-turns.ts';
+import { sparePermits } from '#core/base/namespace-turns.ts';
 import { CallTurns } from '#io/kube/call-turns.ts';
 import { eventLoopSlice } from '#io/time-slice.ts';
 import { WorkQueue, type WorkQueueOptions } from '#operator/control/work-queue.ts';
@@ -26,7 +26,7 @@ test('a key does not wait behind the keys of another namespace', async () => {
 test('a namespace whose passes hang keeps no other from beginning, and the spare places have a limit', () => {
   const others = keysOf('x', 20).map((_, at) => `team-${at}/a`);
   const started = startedBy([...keysOf('loud', 10), ...others], { concurrency: 2, work: () => never });
-  expect(started).toEqual(['loud/0', 'loud/1', ...others.slice(0, sparePlaces)]);
+  expect(started).toEqual(['loud/0', 'loud/1', ...others.slice(0, sparePermits)]);
 });
 
 test('passes that never wait still leave the thread to timers and sockets', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fail } from '#core/base/result.ts';
-import { textOfPlace } from '#operator/data-api/contents/task-selection.ts';
+import { encodeTaskCursor } from '#operator/data-api/contents/task-selection.ts';
 import { WorkflowTasks } from '#operator/data-api/contents/workflow-tasks.ts';
 
 test.each([
@@ -14,7 +14,7 @@ test.each([
   });
   const fields = [{ key: 'workflow', operator: 'In', values: ['wide'] }] as const;
   const list = (after?: string) => tasks.list({ namespace: 'ml', labels: [], fields, limit: 500, after });
-  const place = (pass: number): string => textOfPlace({ namespace: 'ml', name: 'wide', pass, step: 1, member: 499 });
+  const place = (pass: number): string => encodeTaskCursor({ namespace: 'ml', name: 'wide', pass, step: 1, member: 499 });
   await expect(list(place(1))).rejects.toMatchObject({ code });
   expect((await list()).warnings).toHaveLength(1);
   expect((await list(place(2))).warnings).toHaveLength(1);

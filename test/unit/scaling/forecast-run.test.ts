@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parsePastTimes } from '#core/history/expected-end.ts';
 import { stepTimesOf, type RunStepTimes } from '#core/history/step-times.ts';
 import { forecastRun, type ForecastRun } from '#core/scaling/ahead/forecast-run.ts';
-import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
 import { aRunView, type Became } from '../../support/run-view.ts';
 
@@ -21,7 +21,7 @@ function timesOf(spec: object, became: Slots): RunStepTimes {
 function expected(spec: object, became: Slots, now: number, more: Partial<ForecastRun> = {}): readonly string[] {
   const { plan, state, evaluation } = aRunView(spec, became, { nowTicks: now * 100 });
   const queueOf = (slot: number): string | undefined => {
-    const step = plan.steps[placeOfSlot(state.maps, slot).step];
+    const step = plan.steps[stepMemberOfSlot(state.maps, slot).step];
     return step?.kind === 'Task' && step.task.startsWith('train') ? 'gpu' : undefined;
   };
   const run = { plan, state: { ...state, admitted: new Set<number>() }, states: evaluation.states, roundsAt: [] };

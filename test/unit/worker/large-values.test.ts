@@ -6,7 +6,7 @@ import { keptResult, referenceText, valuesAboveHeader, withMarkedValues } from '
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
-import { ValueStoreFailure, type ValuePlace, type ValueStore } from '#io/values/value-store.ts';
+import { ValueStoreFailure, type ValueLocation, type ValueStore } from '#io/values/value-store.ts';
 import { InlineRunner } from '#worker/runtime/inline-runner.ts';
 import { LargeValues } from '#worker/runtime/large-values.ts';
 import { callOf } from '#worker/runtime/running.ts';
@@ -148,7 +148,7 @@ describe('a task that has to read its values', () => {
     const own = messageOf('run', await keptOf(store, 'run'));
     const [gate, events] = [Promise.withResolvers<undefined>(), [] as string[]];
     const values: ValueStore = Object.assign(Object.create(store) as ValueStore, {
-      get: (place: ValuePlace) => (events.push('asked'), gate.promise.then(() => store.get(place))),
+      get: (place: ValueLocation) => (events.push('asked'), gate.promise.then(() => store.get(place))),
     });
     const inline = new InlineRunner(registryOf([{ name: 'tasks', exports: { add: () => events.push('called') } }]));
     const after = (delayMs: number) => (events.push(`timer ${delayMs}`), () => undefined);

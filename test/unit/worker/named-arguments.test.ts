@@ -1,13 +1,13 @@
 /* oxlint-disable typescript/unbound-method, typescript/no-unsafe-return -- functions as users write them */
 import { describe, expect, test } from 'vitest';
 import { parametersOf } from '#worker/tasks/parameters.ts';
-import { placeArguments } from '#worker/tasks/place-arguments.ts';
+import { bindArguments } from '#worker/tasks/place-arguments.ts';
 import type { TaskFunction } from '#worker/tasks/task.ts';
 
 /** What a task gets that is called with these arguments and named ones. */
 function got(call: TaskFunction, args: readonly unknown[], named: Readonly<Record<string, unknown>>): unknown[] {
   const parameters = parametersOf(call, {});
-  return parameters === undefined ? [...args, named] : [...placeArguments(args, named, parameters)];
+  return parameters === undefined ? [...args, named] : [...bindArguments(args, named, parameters)];
 }
 
 const add = (x: number, y: number): number => x + y;
@@ -119,8 +119,8 @@ describe('what has no place is refused', () => {
 test('task({ parameters }) names them where the function does not', () => {
   const wrapped = (...args: number[]) => args;
   const parameters = parametersOf(wrapped, { parameters: ['x', 'y'], bind: true })!;
-  expect(placeArguments(['context'], { y: 2, x: 1 }, parameters)).toEqual(['context', 1, 2]);
-  expect(() => placeArguments(['context'], { z: 2 }, parameters)).toThrow('no parameter is called z; there are x, y');
+  expect(bindArguments(['context'], { y: 2, x: 1 }, parameters)).toEqual(['context', 1, 2]);
+  expect(() => bindArguments(['context'], { z: 2 }, parameters)).toThrow('no parameter is called z; there are x, y');
   const open = parametersOf(wrapped, { parameters: ['x', '...options'] })!;
-  expect(placeArguments([], { x: 1, lr: 2 }, open)).toEqual([1, { lr: 2 }]);
+  expect(bindArguments([], { x: 1, lr: 2 }, open)).toEqual([1, { lr: 2 }]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import { defined } from '#core/base/defined.ts';
-import type { PlaceAnswer } from '#io/brokers/task-places.ts';
+import type { TaskLocationStatus } from '#io/brokers/task-places.ts';
 import { UnknownTasks } from '#worker/runtime/unknown-tasks.ts';
 import { settle } from '../../support/hand-clock.ts';
 
@@ -11,9 +11,9 @@ const delivery = (tag: string) => ({ tag, queue: 'q', text: '' });
 /** The server's clock is an hour ahead. */
 const aheadMs = 3_600_000;
 
-function openTasks(answer: (askedAtMs: number) => PlaceAnswer['known']) {
+function openTasks(answer: (askedAtMs: number) => TaskLocationStatus['known']) {
   const clock = { nowMs: 0, asked: 0 };
-  const ask = (): Promise<PlaceAnswer> => {
+  const ask = (): Promise<TaskLocationStatus> => {
     clock.asked += 1;
     const askedAtMs = clock.nowMs + aheadMs;
     return Promise.resolve(askedAtMs)
@@ -27,24 +27,24 @@ test('an answer counts only for messages that were there when the question was h
   let heardAtMs = aheadMs;
   const { clock, tasks } = openTasks(() => ({ place: 'Elsewhere', atMs: heardAtMs }));
   const [first, second] = [delivery('1'), delivery('2')];
-  expect(tasks.placeOf(first, 'x')).toBeUndefined();
+  expect(tasks.availabilityOf(first, 'x')).toBeUndefined();
   await settle(1);
-  expect(tasks.placeOf(first, 'x')).toBe('Elsewhere');
+  expect(tasks.availabilityOf(first, 'x')).toBe('Elsewhere');
   clock.nowMs = 500;
-  expect(tasks.placeOf(second, 'x')).toBeUndefined();
+  expect(tasks.availabilityOf(second, 'x')).toBeUndefined();
   await settle(1);
   heardAtMs = aheadMs + 500;
-  expect(tasks.placeOf(second, 'x')).toBeUndefined();
+  expect(tasks.availabilityOf(second, 'x')).toBeUndefined();
   await settle(1);
-  expect(tasks.placeOf(second, 'x')).toBe('Elsewhere');
+  expect(tasks.availabilityOf(second, 'x')).toBe('Elsewhere');
 });
 
 test('thousands of messages of one task are one question', async () => {
   const { clock, tasks } = openTasks((atMs) => ({ place: 'Elsewhere', atMs }));
   const all = Array.from({ length: 5_000 }, (_, i) => delivery(String(i)));
-  for (const each of all) expect(tasks.placeOf(each, 'x')).toBeUndefined();
+  for (const each of all) expect(tasks.availabilityOf(each, 'x')).toBeUndefined();
   await settle(1);
-  for (const each of all) expect(tasks.placeOf(each, 'x')).toBe('Elsewhere');
+  for (const each of all) expect(tasks.availabilityOf(each, 'x')).toBe('Elsewhere');
   expect(clock.asked).toBe(1);
 });
 
@@ -52,10 +52,10 @@ test('where nobody answers, nobody knows it', async () => {
   const { clock, tasks } = openTasks(() => undefined);
   const message = delivery('1');
   for (; clock.nowMs <= 15_000; clock.nowMs += 250) {
-    expect(tasks.placeOf(message, 'x')).toBeUndefined();
+    expect(tasks.availabilityOf(message, 'x')).toBeUndefined();
     await settle(1);
   }
-  expect(tasks.placeOf(message, 'x')).toBe('Nowhere');
+  expect(tasks.availabilityOf(message, 'x')).toBe('Nowhere');
 });
 
 test('while the broker is away nobody can answer, and when it is back there is as much time as before', async () => {
@@ -67,12 +67,12 @@ test('while the broker is away nobody can answer, and when it is back there is a
   const message = delivery('1');
   for (; clock.nowMs <= 70_000; clock.nowMs += 250) {
     isAway = clock.nowMs > 5_000 && clock.nowMs < 60_000;
-    expect(tasks.placeOf(message, 'x')).toBeUndefined();
+    expect(tasks.availabilityOf(message, 'x')).toBeUndefined();
     await settle(1);
   }
-  tasks.placeOf(message, 'x');
+  tasks.availabilityOf(message, 'x');
   await settle(1);
-  expect(tasks.placeOf(message, 'x')).toBe('Elsewhere');
+  expect(tasks.availabilityOf(message, 'x')).toBe('Elsewhere');
 });
 
 test('where the account may not ask, nobody knows it', async () => {
@@ -80,7 +80,7 @@ test('where the account may not ask, nobody knows it', async () => {
     throw new BrokerUnavailable('no', { isForbidden: true });
   });
   const message = delivery('1');
-  expect(tasks.placeOf(message, 'x')).toBeUndefined();
+  expect(tasks.availabilityOf(message, 'x')).toBeUndefined();
   await settle(1);
-  expect(tasks.placeOf(message, 'x')).toBe('Nowhere');
+  expect(tasks.availabilityOf(message, 'x')).toBe('Nowhere');
 });

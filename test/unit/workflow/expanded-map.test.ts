@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { owningMap, placeOfSlot, slotIndexWithin } from '#core/workflow/state/expanded-map.ts';
+import { owningMap, stepMemberOfSlot, slotIndexWithin } from '#core/workflow/state/expanded-map.ts';
 
 /** A plan of 12 steps: a map at 2 whose `each` has three steps, one at 7 whose `each` is a task. */
 const maps = new Map([
@@ -22,12 +22,12 @@ test.each([
   { step: 11, member: 0, at: 11 },
 ])('step $step of member $member stands in slot $at, and back', ({ step, member, at }) => {
   expect(slotIndexWithin(owningMap(maps, step), { step, member })).toBe(at);
-  expect(placeOfSlot(maps, at)).toEqual({ step, member });
+  expect(stepMemberOfSlot(maps, at)).toEqual({ step, member });
 });
 
 test('a map itself, what stands beside it, and what stands in an empty one, belong to no member', () => {
   expect([2, 6, 7, 9].map((step) => owningMap(maps, step))).toEqual([undefined, undefined, undefined, undefined]);
   expect(owningMap(maps, 5)?.map).toBe(2);
   const empty = new Map([[2, { base: 12, count: 0, width: 3 }]]);
-  expect(placeOfSlot(empty, 12)).toEqual({ step: 12, member: 0 });
+  expect(stepMemberOfSlot(empty, 12)).toEqual({ step: 12, member: 0 });
 });

@@ -17,7 +17,7 @@ import { recoverValues } from '#core/workflow/recovery/recover-values.ts';
 import { recoveredRun, recoverFromStatus, type RecoveredRun } from '#core/workflow/recovery/recover.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 import { encodeSlot, isInFlight, readSlot, slotBytes } from '#core/workflow/state/slots.ts';
-import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { valueOf } from '#core/workflow/values/value.ts';
 
 const uid = '5f0c8d6e-1111-4222-8333-444455556666';
@@ -74,7 +74,7 @@ class TestRun {
     const onTheirWay = this.inFlight();
     const at = onTheirWay[which % Math.max(1, onTheirWay.length)];
     if (at === undefined) return false;
-    const { step: index, member } = placeOfSlot(this.state.maps, at);
+    const { step: index, member } = stepMemberOfSlot(this.state.maps, at);
     const step = this.plan.steps[index] as TaskStep;
     const call = callOf(this.look(), step, member, () => ({ state: 'Succeeded', reason: 'Succeeded', failed: [] }));
     if (call.form !== 'Plain') throw new Error('no errbacks here');

@@ -55,7 +55,7 @@ export class Intake {
   async takeUp(delivery: Delivery): Promise<TakenUp | undefined> {
     const { isCelery, isOld, nowMs, isDraining, passOn, rest } = this.#options;
     const knows = (task: string): boolean => !isOld || !isNewTask(task);
-    const placeOf = (task: string) => this.#unknown.placeOf(delivery, task);
+    const placeOf = (task: string) => this.#unknown.availabilityOf(delivery, task);
     while (!isDraining()) {
       const judged = takeUp(delivery, { isCelery, nowMs: nowMs(), knows, placeOf });
       if ('message' in judged) return judged;

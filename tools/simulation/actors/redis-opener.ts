@@ -39,7 +39,7 @@ export class RedisOpener {
     const { home, broker, brokerOver } = this.#options;
     try {
       const [results, queues] = await Promise.all([this.#connect(home), this.#connect(broker)]);
-      const servers = { brokerRunId: queues.runId, rulesPlace: queues.runId, resultsRunId: results.runId };
+      const servers = { brokerRunId: queues.runId, rulesLocation: queues.runId, resultsRunId: results.runId };
       const connection = {
         ref,
         settings,

@@ -3,7 +3,7 @@ import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts'
 import { begunMapsOf, type BegunMap } from '#core/workflow/state/begun-map.ts';
 import { hasGivenUp } from '#core/workflow/state/given-up.ts';
 import { forEachTaskSlot, slotOf } from '#core/workflow/state/layout.ts';
-import { placeOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { isInFlight, slotStateAt, type SlotState } from '#core/workflow/state/slots.ts';
 import type { EndedRun } from './ended-run.ts';
 import type { Reference } from './expectation.ts';
@@ -20,7 +20,7 @@ interface JudgedChange {
 export function judgeGivenUp({ workflow: { plan }, request, after }: JudgedChange, findings: Findings): void {
   if (plan.hasFailureBounds !== true) return;
   for (const { at, isCleanUp } of request.publishes) {
-    const { step, member } = placeOfSlot(after.maps, at);
+    const { step, member } = stepMemberOfSlot(after.maps, at);
     for (let { parent } = plan.steps[step]!; parent !== -1 && !isCleanUp; { parent } = plan.steps[parent]!) {
       const isKept = !hasGivenUp(after.slots, slotOf(plan, after.maps, parent, member));
       findings.hold('P6', isKept, () => `${step}/${member} was sent though an element around it had given up`);

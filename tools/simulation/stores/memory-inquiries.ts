@@ -1,4 +1,4 @@
-import type { PlaceAnswer, TaskAnswer, UnknownTask } from '#io/brokers/task-places.ts';
+import type { TaskLocationStatus, TaskAnswer, UnknownTask } from '#io/brokers/task-places.ts';
 
 /** How long questions are kept. */
 const ASKED_MS = 30_000;
@@ -7,7 +7,7 @@ const ASKED_MS = 30_000;
 export class MemoryInquiries {
   readonly #nowMs: () => number;
   readonly #askedAtMs = new Map<string, number>();
-  readonly #answers = new Map<string, NonNullable<PlaceAnswer['known']>>();
+  readonly #answers = new Map<string, NonNullable<TaskLocationStatus['known']>>();
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
@@ -23,7 +23,7 @@ export class MemoryInquiries {
       });
   }
 
-  ask({ queue, task, podUid }: UnknownTask): PlaceAnswer {
+  ask({ queue, task, podUid }: UnknownTask): TaskLocationStatus {
     const askedAtMs = this.#nowMs();
     this.#askedAtMs.set(JSON.stringify([queue, task, podUid]), askedAtMs);
     const known = this.#answers.get(JSON.stringify([queue, task]));

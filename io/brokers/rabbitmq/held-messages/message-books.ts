@@ -3,7 +3,7 @@
 // this folder.
 import type { Redis } from 'ioredis';
 import { entries, objectOf } from '#core/base/json-span.ts';
-import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { redisScript, type RedisScript } from '../../../redis/redis-script.ts';
 import type { BrokerKeys } from '../../broker-keys.ts';
@@ -87,7 +87,7 @@ export class MessageBooks {
     this.#client = client;
     this.#book = [keys.unacked, keys.unackedIndex];
     const finisher = { prefix: keys.list(''), bookReturns: true, resultIsLast: true, olderFormat: 'Attempts' };
-    const results = resultPlaces(resultPrefix)[0] + resultKeyPrefix;
+    const results = resultKeyPrefixesOf(resultPrefix)[0] + resultKeyPrefix;
     this.#finisher = JSON.stringify(finisher);
     this.#worker = JSON.stringify({ ...finisher, pod: podUid, results });
   }

@@ -5,7 +5,7 @@ import { BrokerKeys } from '../../broker-keys.ts';
 import type { Drop } from '../../waiting-search.ts';
 import { answered } from '../answered.ts';
 
-interface Place {
+interface RedisLocation {
   readonly client: Redis;
   readonly prefix: string;
 }
@@ -13,7 +13,7 @@ interface Place {
 const MOST_DROPS = 100;
 
 /** The messages that one call has removed from a queue. The name is a UUID, a space and the queue. */
-export function dropNamed({ client, prefix }: Place, name: string): Drop {
+export function dropNamed({ client, prefix }: RedisLocation, name: string): Drop {
   const { drops } = new BrokerKeys(prefix);
   const key = `${drops}:${name}`;
   return {
@@ -27,11 +27,11 @@ export function dropNamed({ client, prefix }: Place, name: string): Drop {
 }
 
 /** Returns some unfinished drops that started at least `forSeconds` ago. */
-export async function dropsLeft(place: Place, forSeconds: number): Promise<readonly Drop[]> {
-  const { client, prefix } = place;
+export async function dropsLeft(location: RedisLocation, forSeconds: number): Promise<readonly Drop[]> {
+  const { client, prefix } = location;
   const found = await answered(client.zrange(new BrokerKeys(prefix).drops, '0', String(MOST_DROPS - 1), 'WITHSCORES'));
   if (found.length === 0) return [];
   const [now] = await answered(client.time());
   const names = found.filter((_each, at) => at % 2 === 0 && Number(found[at + 1]) <= Number(now) - forSeconds);
-  return names.map((name) => dropNamed(place, name));
+  return names.map((name) => dropNamed(location, name));
 }

@@ -9,7 +9,7 @@ import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import type { ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { scheduleFunctionsLua, searchParkedLua, searchQueueLua, searchScheduleLua } from '../../lua-scripts.ts';
-import type { FoundMessage, SearchOrder, SearchPlace, SearchStep, WaitingSearch } from '../../waiting-search.ts';
+import type { FoundMessage, SearchOrder, SearchPosition, SearchStep, WaitingSearch } from '../../waiting-search.ts';
 import { answered } from '../answered.ts';
 import { dropNamed } from './drops.ts';
 
@@ -40,7 +40,7 @@ interface Trail {
 
 /** Pseudo list names for the schedule and for the parked messages. */
 const [schedule, parked] = ['', '\n'];
-const beginning: SearchPlace = { stage: 0, done: [], trails: [] };
+const beginning: SearchPosition = { stage: 0, done: [], trails: [] };
 
 /**
  * Reads a queue's parked messages, its lists, its schedule, and then what has arrived in the first two since. So it
@@ -57,12 +57,12 @@ export class RedisSearch implements WaitingSearch {
   /** The lists that were read to their end in this stage. */
   #done: readonly string[];
 
-  constructor(queue: SearchedQueue, order: SearchOrder, { stage, done, trails }: SearchPlace = beginning) {
+  constructor(queue: SearchedQueue, order: SearchOrder, { stage, done, trails }: SearchPosition = beginning) {
     [this.#queue, this.#order, this.#stage, this.#done] = [queue, order, stage, done];
     this.#trails = new Map(trails.map(({ list, cursor, names }) => [list, { cursor, names: new NameCounts(names) }]));
   }
 
-  get place(): SearchPlace {
+  get place(): SearchPosition {
     const characters = NAME_CHARACTERS / this.#trails.size;
     const trails = [...this.#trails].map(([list, { cursor, names }]) => {
       return { list, cursor, names: names.fitting(characters) };

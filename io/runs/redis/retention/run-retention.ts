@@ -3,7 +3,7 @@
 // and none changes a run that is registered as live.
 import type { Redis } from 'ioredis';
 import { recordIdOf, run48Of, shardOf } from '#core/base/task-id.ts';
-import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
 import {
   duplicatesAtEnd,
@@ -58,7 +58,7 @@ export class RunRetention {
     this.#options = options;
     this.#keys = new RunKeys(options.prefix);
     this.#index = this.#keys.index(options.owner);
-    this.#resultPrefix = resultPlaces(options.prefix)[0] + resultKeyPrefix;
+    this.#resultPrefix = resultKeyPrefixesOf(options.prefix)[0] + resultKeyPrefix;
   }
 
   /** The runs of the namespace by UID, each with the revision at which it was compacted, or `''`. */
