@@ -37,7 +37,7 @@ export function runAloud(command: Command): Promise<Outcome> {
 }
 
 /** Shows a command's output line by line while it runs, so that it can share the terminal with another command. */
-export function runByLines(command: Command): Promise<Outcome> {
+export function runLineBuffered(command: Command): Promise<Outcome> {
   return run(command, 'pipe', (line) => console.log(line));
 }
 

@@ -28,12 +28,12 @@ export async function withCacheFile<T>(file: string | undefined, work: (cache: L
   return outcome;
 }
 
-const firstLine = '{"arpeggioCache":1}';
+const headerLine = '{"arpeggioCache":1}';
 
 /**
  * One line of the file: an entry with its large values. A single JSON document could exceed the maximum string length.
  */
-type Line = readonly [entry: CacheEntry, values: readonly Value[]];
+type CacheFileLine = readonly [entry: CacheEntry, values: readonly Value[]];
 type Value = readonly [path: string, text: string, encoding?: 'base64'];
 
 /**
@@ -43,10 +43,10 @@ type Value = readonly [path: string, text: string, encoding?: 'base64'];
 async function readCacheFile(file: string): Promise<LocalCache> {
   const cache = emptyCache();
   try {
-    const [first = firstLine, ...lines] = linesOf(await readFile(file));
-    if (first !== firstLine) throw new Error('it is no cache of arpeggio run');
+    const [first = headerLine, ...lines] = linesOf(await readFile(file));
+    if (first !== headerLine) throw new Error('it is no cache of arpeggio run');
     for (const line of lines) {
-      const [entry, values] = JSON.parse(line) as Line;
+      const [entry, values] = JSON.parse(line) as CacheFileLine;
       cache.entries.set(entry.key, entry);
       for (const [path, text, encoding] of values) cache.values.set(path, Buffer.from(text, encoding));
     }
@@ -62,12 +62,12 @@ async function writeCacheFile(file: string, { entries, values }: LocalCache): Pr
   const nowMs = Date.now();
   const byFolder = Map.groupBy(values, ([path]) => path.split('/')[0]);
   function* lines(): Generator<string> {
-    yield `${firstLine}\n`;
+    yield `${headerLine}\n`;
     for (const entry of [...entries.values()].filter(({ expiresAtMs }) => nowMs < expiresAtMs)) {
       const own = (byFolder.get(entry.folder) ?? []).map(valueInFile);
       // The items of a batch share one large value, which is written with the first of them.
       byFolder.delete(entry.folder);
-      yield `${JSON.stringify([entry, own] satisfies Line)}\n`;
+      yield `${JSON.stringify([entry, own] satisfies CacheFileLine)}\n`;
     }
   }
   const unfinished = `${file}.${process.pid}`;

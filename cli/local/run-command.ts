@@ -16,7 +16,7 @@ import { parseManifests } from '../manifest/parse-manifests.ts';
 import { mostPulledBytes } from '../manifest/file-sizes.ts';
 import { readSource } from '../manifest/read-source.ts';
 import { LineDisplay } from '../show/line-display.ts';
-import { logLine } from '../show/log-line.ts';
+import { formatLogLine } from '../show/log-line.ts';
 import { quietDisplay } from '../show/quiet-display.ts';
 import type { RunDisplay, RunSight } from '../show/run-display.ts';
 import { shownStates } from '../show/shown-state.ts';
@@ -151,7 +151,7 @@ async function yieldTerminal(
   if (task !== undefined) {
     const path = stage.run?.locateTask(task.stepId ?? task.id).path ?? '';
     const message = 'has stopped in the debugger; c goes on';
-    terminal.err(`${logLine({ level: 'warn', message, task: task.task, path, fields: {} }, terminal)}\n`);
+    terminal.err(`${formatLogLine({ level: 'warn', message, task: task.task, path, fields: {} }, terminal)}\n`);
   }
   return () => {
     goOn();
@@ -211,7 +211,7 @@ function queuesOf({ queues, workflow: { spec } }: Prepared, isPython: (task: str
 /** The display for what an app writes while it is imported or shuts down, when there is no run to show. */
 function displayOfImport({ isQuiet }: RunCommand, terminal: Terminal): RunDisplay {
   const quiet = quietDisplay(terminal);
-  return isQuiet ? quiet : { ...quiet, log: (entry) => quiet.say(logLine(entry, terminal)) };
+  return isQuiet ? quiet : { ...quiet, log: (entry) => quiet.say(formatLogLine(entry, terminal)) };
 }
 
 function displayOf(

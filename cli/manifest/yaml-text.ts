@@ -5,7 +5,7 @@ import { plainJson } from '#core/base/plain-text.ts';
 import { readPlain } from './scalar.ts';
 
 /** A value that fits within this width is written on one line. */
-const widestLine = 110;
+const maxLineWidth = 110;
 const plain = /^[A-Za-z0-9_./*][A-Za-z0-9_./*@+-]*$/;
 
 /** Formats a value as YAML that kubectl reads back unchanged, in the style of the examples. */
@@ -41,7 +41,7 @@ function nested(item: unknown, indent: number): string {
 function oneLine(value: unknown, indent: number): string | undefined {
   if (isFilled(value) && Object.values(value).some(holdsObjects)) return undefined;
   const line = flowOf(value);
-  return line.length + indent <= widestLine ? line : undefined;
+  return line.length + indent <= maxLineWidth ? line : undefined;
 }
 
 function holdsObjects(value: unknown): boolean {

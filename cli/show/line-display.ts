@@ -4,7 +4,7 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { durationText } from '#core/base/duration-text.ts';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 import { cacheWords } from '#core/cache/cache-words.ts';
-import { logLine, type LogEntry } from './log-line.ts';
+import { formatLogLine, type LogEntry } from './log-line.ts';
 import type { RunDisplay, RunSight } from './run-display.ts';
 import { isEnded, markOf, type ShownState } from './shown-state.ts';
 import type { Terminal } from './terminal.ts';
@@ -42,7 +42,7 @@ export class LineDisplay implements RunDisplay {
 
   log(entry: LogEntry): void {
     const { terminal } = this.#options;
-    terminal.err(`${logLine(entry, terminal)}\n`);
+    terminal.err(`${formatLogLine(entry, terminal)}\n`);
   }
 
   say(text: string): void {
@@ -61,11 +61,11 @@ export class LineDisplay implements RunDisplay {
       const word = [shown.state, shown.attempt, shown.progress].join(' ');
       if (this.#told.get(element.path) === word) continue;
       this.#told.set(element.path, word);
-      this.#options.terminal.err(`${this.#line(element, shown)}\n`);
+      this.#options.terminal.err(`${this.#formatLine(element, shown)}\n`);
     }
   }
 
-  #line(element: GraphElement, shown: ShownState): string {
+  #formatLine(element: GraphElement, shown: ShownState): string {
     const { terminal, nowMs } = this.#options;
     const now = nowMs();
     const since = this.#enter(element, shown, now);

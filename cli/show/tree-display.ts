@@ -3,7 +3,7 @@ import { rowText, type GraphElement } from '#core/canvas/graph-element.ts';
 import { cacheWords } from '#core/cache/cache-words.ts';
 import { fittingRows, type TreeRow } from '../graph/tree-rows.ts';
 import { LiveArea } from './live-area.ts';
-import { logLine, type LogEntry } from './log-line.ts';
+import { formatLogLine, type LogEntry } from './log-line.ts';
 import type { RunDisplay, RunSight } from './run-display.ts';
 import { markOf, type ShownState } from './shown-state.ts';
 import type { Terminal } from './terminal.ts';
@@ -39,7 +39,7 @@ export class TreeDisplay implements RunDisplay {
   }
 
   log(entry: LogEntry): void {
-    this.say(logLine(entry, this.#options.terminal));
+    this.say(formatLogLine(entry, this.#options.terminal));
   }
 
   say(text: string): void {
@@ -66,11 +66,11 @@ export class TreeDisplay implements RunDisplay {
     const shown = rows.length <= most - 1 ? rows : rows.slice(0, most - 2);
     const hidden = rows.length - shown.length;
     const rest = hidden === 0 ? [] : [terminal.style('dim', `… ${hidden} more lines`)];
-    return [head, ...shown.map((row) => rowLine(row, states, terminal)), ...rest];
+    return [head, ...shown.map((row) => formatRow(row, states, terminal)), ...rest];
   }
 }
 
-function rowLine(
+function formatRow(
   { lead, element, hidden }: TreeRow,
   states: ReadonlyMap<string, ShownState>,
   terminal: Terminal,

@@ -5,7 +5,7 @@ import type { LogEntry } from './log-line.ts';
 import type { RunDisplay } from './run-display.ts';
 
 /** How long to wait for pending lines. It must exceed the throttle delay of `LineDisplay`. */
-const lastLinesMs = 40;
+const flushDelayMs = 40;
 
 /** A display that buffers logs and messages while it is paused. */
 export class YieldingDisplay implements RunDisplay {
@@ -45,7 +45,7 @@ export class YieldingDisplay implements RunDisplay {
   async yield(): Promise<void> {
     this.#held = [];
     if (this.#isLive) this.#display.end();
-    else await after(lastLinesMs);
+    else await after(flushDelayMs);
   }
 
   resume(): void {

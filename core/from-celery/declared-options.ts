@@ -6,7 +6,7 @@ import { jsonIn } from '#core/base/json-fields.ts';
 import { readAppQueues, type AppQueues } from './app-queues.ts';
 import { settingOf } from './celery-settings.ts';
 import { Notes } from './notes.ts';
-import { lineOf, readRoutes, type CeleryRoutes } from './read-routes.ts';
+import { routeEntryFor, readRoutes, type CeleryRoutes } from './read-routes.ts';
 import { destinationOf } from './route-destination.ts';
 import { usualDefaultQueue } from './task-queue-name.ts';
 import { isFields, named, type Fields } from './wire-signature.ts';
@@ -81,7 +81,7 @@ function routeBySettings(
   own: Fields,
   { routes, queues }: { readonly routes: CeleryRoutes; readonly queues: AppQueues },
 ): ToldRoute {
-  const options = { ...lineOf(task, routes)?.options, ...own };
+  const options = { ...routeEntryFor(task, routes)?.options, ...own };
   const priority = typeof options['priority'] === 'number' ? options['priority'] : undefined;
   const found = destinationOf(options, queues);
   if (!found.ok) return defined({ priority, doubt: found.error });

@@ -5,18 +5,18 @@ import { isGlob, matchesGlob } from '#core/routing/glob.ts';
 import { isFields, type Fields } from './wire-signature.ts';
 
 /** One entry of `task_routes`: a task name or a glob, and the options with which matching tasks are sent. */
-export interface RouteLine {
+export interface RouteEntry {
   readonly pattern: string;
   readonly options: Fields;
 }
 
 export interface CeleryRoutes {
   /** In Celery's order: the first entry that matches a task wins. Entries that can never match are omitted. */
-  readonly lines: readonly RouteLine[];
+  readonly lines: readonly RouteEntry[];
   /** The printed form of routers that only Python can call. */
   readonly functions: readonly string[];
   /** Entries whose pattern is a regular expression, or a glob with a character class. */
-  readonly expressions: readonly RouteLine[];
+  readonly expressions: readonly RouteEntry[];
 }
 
 /**
@@ -25,12 +25,12 @@ export interface CeleryRoutes {
  */
 export function readRoutes(value: unknown): CeleryRoutes {
   const routers: readonly unknown[] = Array.isArray(value) ? value : [value ?? []].flat();
-  const tables = routers.map(linesOf);
-  const lines: RouteLine[] = [];
+  const tables = routers.map(entriesOf);
+  const lines: RouteEntry[] = [];
   for (const table of tables) {
     const earlier = [...lines];
     const isHidden = (pattern: string): boolean =>
-      earlier.some((line) => (isGlob(pattern) ? line.pattern === pattern : matchesGlob(line.pattern, pattern)));
+      earlier.some((entry) => (isGlob(pattern) ? entry.pattern === pattern : matchesGlob(entry.pattern, pattern)));
     lines.push(...(table ?? []).filter(({ pattern }) => !isExpression(pattern) && !isHidden(pattern)));
   }
   return {
@@ -43,12 +43,12 @@ export function readRoutes(value: unknown): CeleryRoutes {
 }
 
 /** The entry that applies to a task. Within one router, an exact name takes precedence over a glob. */
-export function lineOf(task: string, { lines }: CeleryRoutes): RouteLine | undefined {
+export function routeEntryFor(task: string, { lines }: CeleryRoutes): RouteEntry | undefined {
   return lines.find(({ pattern }) => pattern === task) ?? lines.find(({ pattern }) => matchesGlob(pattern, task));
 }
 
 /** Undefined for a router that is not a table. */
-function linesOf(router: unknown): readonly RouteLine[] | undefined {
+function entriesOf(router: unknown): readonly RouteEntry[] | undefined {
   const pairs: unknown = isFields(router) ? Object.entries(router) : isPair(router) ? [router] : router;
   if (!Array.isArray(pairs) || !pairs.every(isPair)) return undefined;
   return pairs.map(([pattern, route]) => ({ pattern, options: isFields(route) ? route : { queue: route } }));

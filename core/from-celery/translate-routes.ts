@@ -5,7 +5,7 @@ import { globsOverlap, isGlob, literalPrefixLength } from '#core/routing/glob.ts
 import { queueNameIn, readAppQueues, type AppQueues } from './app-queues.ts';
 import { hasSetting, hiddenValue, settingOf } from './celery-settings.ts';
 import { Notes } from './notes.ts';
-import { readRoutes, type CeleryRoutes, type RouteLine } from './read-routes.ts';
+import { readRoutes, type CeleryRoutes, type RouteEntry } from './read-routes.ts';
 import { destinationOf } from './route-destination.ts';
 import { taskQueuesOfApp, type TranslatedQueue } from './task-queues-of-app.ts';
 import { isFields, named, type Fields } from './wire-signature.ts';
@@ -33,7 +33,7 @@ export function translateRoutes(value: unknown): Result<TranslatedRoutes, string
     );
   const app = readAppQueues(settings, notes);
   const read = readRoutes(settingOf(settings, 'task_routes'));
-  const routes = read.lines.flatMap((line) => routeOf(line, app, notes));
+  const routes = read.lines.flatMap((entry) => routeOf(entry, app, notes));
   const names = new Set([
     ...routes.map(({ queue }) => queue),
     ...queuesOfUnread(read, notes),
@@ -81,7 +81,7 @@ function firstAnswer(answers: readonly (readonly [string, Fields])[], notes: Not
   return settings;
 }
 
-function routeOf({ pattern, options }: RouteLine, app: AppQueues, notes: Notes): readonly CeleryRoute[] {
+function routeOf({ pattern, options }: RouteEntry, app: AppQueues, notes: Notes): readonly CeleryRoute[] {
   const route = `the route of ${named(pattern)}`;
   const found = destinationOf(options, app);
   if (!found.ok) {

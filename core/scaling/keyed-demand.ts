@@ -4,7 +4,7 @@ import type { KeyRules } from '../traffic/key-rules.ts';
 import type { QueueLoad } from './share-demand.ts';
 
 /** The counts of a queue's per-key queues, from a reading of its depth. */
-export interface LinesLoad {
+export interface KeyQueuesLoad {
   readonly parked: number;
   readonly startable: number;
   readonly fullKeys: number;
@@ -14,7 +14,7 @@ export interface LinesLoad {
 export interface KeyedQueue {
   readonly rules: Pick<KeyRules, 'maxInFlight' | 'everyMs'>;
   /** Undefined until the queue's messages are first sorted by key. */
-  readonly lines: LinesLoad | undefined;
+  readonly lines: KeyQueuesLoad | undefined;
   /** The lowest value among the pools that serve the queue. */
   readonly tasksPerSlot: number;
 }

@@ -3,7 +3,7 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
 
 /** The values that a cron expression allows, each list in ascending order. Sunday is 0. */
-export interface CronLine {
+export interface CronExpression {
   readonly minutes: readonly number[];
   readonly hours: readonly number[];
   readonly days: readonly number[];
@@ -50,19 +50,19 @@ const shorthands: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Parses an expression of five fields, or a shorthand such as `@daily`. */
-export function parseCronLine(line: string): Result<CronLine, string> {
-  const texts = (shorthands.get(line.trim()) ?? line).trim().split(/\s+/);
-  if (texts.length !== 5) return fail(whyNoLine(line.trim(), texts.length));
+export function parseCronExpression(expression: string): Result<CronExpression, string> {
+  const texts = (shorthands.get(expression.trim()) ?? expression).trim().split(/\s+/);
+  if (texts.length !== 5) return fail(fieldCountError(expression.trim(), texts.length));
   const values: (readonly number[])[] = [];
   for (const [at, field] of Object.values(cronFields).entries()) {
     const parsed = parseCronField(texts[at] ?? '', field);
     if (!parsed.ok) return parsed;
     values.push(parsed.value);
   }
-  return ok(lineOf(texts, values));
+  return ok(expressionOf(texts, values));
 }
 
-function lineOf(texts: readonly string[], values: readonly (readonly number[])[]): CronLine {
+function expressionOf(texts: readonly string[], values: readonly (readonly number[])[]): CronExpression {
   const [minutes = [], hours = [], days = [], months = [], weekdays = []] = values;
   return {
     ...{ minutes, hours, days, months, weekdays },
@@ -75,12 +75,12 @@ function isAny(text: string | undefined): boolean {
   return text === '*' || text === '?';
 }
 
-function whyNoLine(line: string, fields: number): string {
-  if (/^(CRON_)?TZ=/.test(line)) return 'names a time zone; write that in timeZone';
-  if (line.startsWith('@every')) return 'is an interval; write that in every, such as every: 10m';
-  if (line.startsWith('@')) return `is no shorthand; there are ${[...shorthands.keys()].join(', ')}`;
+function fieldCountError(expression: string, fields: number): string {
+  if (/^(CRON_)?TZ=/.test(expression)) return 'names a time zone; write that in timeZone';
+  if (expression.startsWith('@every')) return 'is an interval; write that in every, such as every: 10m';
+  if (expression.startsWith('@')) return `is no shorthand; there are ${[...shorthands.keys()].join(', ')}`;
   const seconds = fields > 5 ? '; for seconds use every' : '';
-  return `needs five fields and has ${line === '' ? 0 : fields}: minute, hour, day of the month, month, weekday${seconds}`;
+  return `needs five fields and has ${expression === '' ? 0 : fields}: minute, hour, day of the month, month, weekday${seconds}`;
 }
 
 /** Parses one field. A range may wrap around, and a step counts along its range: the hours `22-4/3` are 22, 1 and 4. */

@@ -1,7 +1,7 @@
 // Computes the next time at which a cron expression matches in a time zone, including the times that daylight saving
 // changes skip or repeat.
 import { isoOf } from '#core/base/iso-date.ts';
-import type { CronLine } from './cron-line.ts';
+import type { CronExpression } from './cron-line.ts';
 import type { TimeZone } from './time-zone.ts';
 
 const minuteMs = 60_000;
@@ -12,7 +12,7 @@ export const horizonMs = 41 * 366 * dayMs;
 
 /** A cron expression with all the settings that affect its meaning. */
 export interface CronRule {
-  readonly line: CronLine;
+  readonly line: CronExpression;
   readonly zone: TimeZone;
   /** Whether a day matches if either its day of the month or its weekday does. Otherwise both must match. */
   readonly isEither: boolean;
@@ -59,7 +59,7 @@ function nextOnClock(rule: CronRule, fromMs: number): number | undefined {
   return undefined;
 }
 
-function nextInDay({ hours, minutes }: CronLine, fromMinute: number): number | undefined {
+function nextInDay({ hours, minutes }: CronExpression, fromMinute: number): number | undefined {
   for (const hour of hours) {
     if (hour * 60 + 59 < fromMinute) continue;
     const minute = minutes.find((each) => hour * 60 + each >= fromMinute);

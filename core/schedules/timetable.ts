@@ -6,7 +6,7 @@ import { nearestWord } from '#core/base/nearest-word.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
 import type { SpecProblem } from '#core/resources/spec-problem.ts';
-import { parseCronLine, type CronLine } from './cron-line.ts';
+import { parseCronExpression, type CronExpression } from './cron-line.ts';
 import { horizonMs, nextCronTime, type CronRule } from './cron-times.ts';
 import { TimeZone } from './time-zone.ts';
 
@@ -32,12 +32,12 @@ export function readTimetable(timing: Timing): Read<Timetable> {
   const zone = TimeZone.named(timeZone);
   if (zone === undefined) return refused('spec.timeZone', noZone(timeZone));
   if (cron === undefined) return readInterval(timing, zone);
-  const lines = cron.map((text) => readRule(text, timing, zone));
-  const problems = lines.flatMap((line, at) =>
+  const parsedRules = cron.map((text) => readRule(text, timing, zone));
+  const problems = parsedRules.flatMap((line, at) =>
     line.ok ? [] : [{ path: `spec.cron[${at}]`, message: `${line.error}; it is ${JSON.stringify(cron[at])}` }],
   );
   if (problems.length > 0) return fail(problems);
-  const rules = lines.flatMap((line) => (line.ok ? [remembering(line.value)] : []));
+  const rules = parsedRules.flatMap((line) => (line.ok ? [remembering(line.value)] : []));
   const after = (ms: number): number | undefined => {
     const first = Math.min(...rules.map((next) => next(ms) ?? Infinity));
     return first === Infinity ? undefined : first;
@@ -76,7 +76,7 @@ function noZone(name: string): string {
 }
 
 function readRule(text: string, { days, clockChanges }: Timing, zone: TimeZone): Result<CronRule, string> {
-  const parsed = parseCronLine(text);
+  const parsed = parseCronExpression(text);
   if (!parsed.ok) return parsed;
   const line = parsed.value;
   if (line.hasTwoKindsOfDays && days === undefined)
@@ -90,7 +90,7 @@ function readRule(text: string, { days, clockChanges }: Timing, zone: TimeZone):
 
 const longestMonths = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
-function hasDate({ days, months }: CronLine): boolean {
+function hasDate({ days, months }: CronExpression): boolean {
   return months.some((month) => Math.min(...days) <= (longestMonths[month - 1] ?? 0));
 }
 

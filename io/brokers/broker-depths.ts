@@ -1,7 +1,7 @@
 // Types for one reading of a broker: queue depths, in-flight messages, worker leases and traffic rules. The operator
 // polls these to scale WorkerPools and to write the status of TaskQueues.
 import type { WorkReport } from '#core/scaling/task-time.ts';
-import type { LinesReading } from './key-lines/key-lines.ts';
+import type { KeyQueuesReading } from './key-lines/key-lines.ts';
 import type { ScheduleReading } from './schedule.ts';
 
 /** Counts the messages of one queue that one worker process has claimed and not yet acknowledged. */
@@ -48,8 +48,8 @@ export interface WorkerLease {
 }
 
 /** The per-key queues of a queue with `perKey` or `unique`, as of their last maintenance. */
-export interface LinesDepth extends Pick<
-  LinesReading,
+export interface KeyQueuesDepth extends Pick<
+  KeyQueuesReading,
   'parked' | 'unsorted' | 'startable' | 'merged' | 'keyed' | 'missingKey' | 'separatedByHeader'
 > {
   /** How many keys have waiting messages and no free permit. */
@@ -71,7 +71,7 @@ export interface BrokerDepths {
   /** The number of waiting messages by queue, over all priorities and including parked messages. */
   readonly waiting: ReadonlyMap<string, number>;
   /** The requested queues that have per-key queues. A queue gets them at its first maintenance under key rules. */
-  readonly lines?: ReadonlyMap<string, LinesDepth>;
+  readonly lines?: ReadonlyMap<string, KeyQueuesDepth>;
   /** All queues that have per-key queues, including those that were not requested. */
   readonly linedQueues?: ReadonlySet<string>;
   /**

@@ -209,12 +209,12 @@ export class BrokerKeys {
   }
 
   /** The key prefix of a queue's per-key queues (`key-lines/open-lines.lua`). */
-  lines(queue: string): string {
+  keyQueues(queue: string): string {
     return `${this.#prefix}arp:lines:${queue}$`;
   }
 
   /** The set of queues that have per-key queues. */
-  get linedQueues(): string {
+  get keyedQueues(): string {
     return `${this.#prefix}arp:lined`;
   }
 

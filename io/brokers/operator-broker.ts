@@ -8,7 +8,7 @@ import type { ServerFailure } from '../server-failure.ts';
 import type { Broker } from './broker.ts';
 import type { BrokerDepths, DepthsWanted } from './broker-depths.ts';
 import type { CanvasBroker } from './canvas-broker.ts';
-import type { LinesReading } from './key-lines/key-lines.ts';
+import type { KeyQueuesReading } from './key-lines/key-lines.ts';
 import type { OutboxEntry } from './outbox-entry.ts';
 import type { OtherQueues, QueueContents } from './queue-contents.ts';
 import type { OperatorSchedule } from './schedule.ts';
@@ -91,7 +91,7 @@ export interface OperatorBroker extends Pick<
    * removed. For a keyed queue that a WorkerPool serves, it is called about every second, and again immediately while
    * work remains.
    */
-  tendLines(queue: string): Promise<Pick<LinesReading, 'hasWorkLeft' | 'nextInMs'>>;
+  maintainKeyQueues(queue: string): Promise<Pick<KeyQueuesReading, 'hasWorkLeft' | 'nextInMs'>>;
   /**
    * Keeps the parked messages with these ids from being dispatched for `forMs`. With 0 they return to their positions.
    */

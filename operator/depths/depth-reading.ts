@@ -1,7 +1,7 @@
 // A snapshot of one connection's queues and workers (waiting, held, in-flight and dead messages, and worker leases),
 // and functions that diff two snapshots, so that only the affected TaskQueues and WorkerPools are reconciled.
 import { isNextSoon } from '#core/scaling/starting-soon.ts';
-import type { AskedTask, LinesDepth, StoredRules, TakenMessages, WorkerLease } from '#io/brokers/broker-depths.ts';
+import type { AskedTask, KeyQueuesDepth, StoredRules, TakenMessages, WorkerLease } from '#io/brokers/broker-depths.ts';
 import type { ScheduleReading } from '#io/brokers/schedule.ts';
 
 /** The latest observation of one connection's queues, keyed by their names on the wire. */
@@ -9,7 +9,7 @@ export interface DepthReading {
   /** The number of waiting messages, including those parked in per-key queues. */
   readonly waiting: ReadonlyMap<string, number>;
   /** The depths of keyed queues, whose messages wait in per-key queues. */
-  readonly lines?: ReadonlyMap<string, LinesDepth>;
+  readonly lines?: ReadonlyMap<string, KeyQueuesDepth>;
   /** The names of all keyed queues, including those that have no TaskQueue. */
   readonly linedQueues?: ReadonlySet<string>;
   /** The keyed queues whose messages the operator keeps failing to sort into per-key queues, or to move back. */

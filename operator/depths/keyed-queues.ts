@@ -2,7 +2,7 @@
 // many of their messages a worker could start now. Autoscaling and backpressure use these instead of the raw depth.
 import type { KeyRules } from '#core/traffic/key-rules.ts';
 import { parseRules } from '#core/traffic/traffic-rules.ts';
-import type { LinesFacts } from '#core/workflow/decide/share-window.ts';
+import type { KeyedQueueLoad } from '#core/workflow/decide/share-window.ts';
 import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import type { DepthReading } from './depth-reading.ts';
 
@@ -34,10 +34,10 @@ export function waitingForWorkers(reading: Pick<DepthReading, 'waiting' | 'lines
 }
 
 /** Collects what backpressure needs to know about each keyed queue. */
-export function linesFactsOf(
+export function keyedQueueFactsOf(
   reading: Pick<DepthReading, 'waiting' | 'lines' | 'rules'>,
-): ReadonlyMap<string, LinesFacts> {
-  const facts = new Map<string, LinesFacts>();
+): ReadonlyMap<string, KeyedQueueLoad> {
+  const facts = new Map<string, KeyedQueueLoad>();
   for (const [queue, { parked, isFull = false, keyless = 0 }] of reading.lines ?? []) {
     const [rules, unsorted] = [keyedQueues(reading).get(queue), (reading.waiting.get(queue) ?? parked) - parked];
     if (rules !== undefined) facts.set(queue, { takesTurns: rules.key !== undefined, isFull, unsorted, keyless });

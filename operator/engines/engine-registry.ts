@@ -3,7 +3,7 @@
 import type { Timers } from '#core/base/timers.ts';
 import { connectionKeyOf, type ConnectionRef, type OpenConnection } from '../connections/connection-state.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
-import { linesFactsOf, waitingForWorkers } from '../depths/keyed-queues.ts';
+import { keyedQueueFactsOf, waitingForWorkers } from '../depths/keyed-queues.ts';
 import type { RunDriver } from '../runs/driver/run-driver.ts';
 import { RevokedIds } from '../runs/given-ids/revoked-ids.ts';
 import type { RememberedRun } from '../runs/recovery/recovery.ts';
@@ -180,7 +180,7 @@ export class EngineRegistry {
 }
 
 function show(engine: RunEngine, reading: Reading): void {
-  const lines = linesFactsOf(reading);
-  const byKey = [...lines.keys()].map((queue) => [queue, waitingForWorkers(reading, queue)] as const);
-  engine.noteWaiting(byKey.length === 0 ? reading.waiting : new Map([...reading.waiting, ...byKey]), lines);
+  const keyedFacts = keyedQueueFactsOf(reading);
+  const byKey = [...keyedFacts.keys()].map((queue) => [queue, waitingForWorkers(reading, queue)] as const);
+  engine.noteWaiting(byKey.length === 0 ? reading.waiting : new Map([...reading.waiting, ...byKey]), keyedFacts);
 }

@@ -1,14 +1,14 @@
 // Background job that turns the running totals that Redis keeps for keyed queues (`perKey` or `unique`) into increments
 // of Prometheus counters.
-import type { LinesDepth } from '#io/brokers/broker-depths.ts';
+import type { KeyQueuesDepth } from '#io/brokers/broker-depths.ts';
 import { queuesOnWire } from '../observed/routed-queue.ts';
 import type { Job } from './job.ts';
 
 /** Counts the duplicate calls that were merged, and the messages that lacked their key, between two readings. */
 export const countKeyedMessages: Job = ({ telemetry, reflectors }) => ({
   onConnection: ({ connection: { ref } }) => {
-    let previous: ReadonlyMap<string, LinesDepth> | undefined;
-    const count = (queue: string, totals: LinesDepth): void => {
+    let previous: ReadonlyMap<string, KeyQueuesDepth> | undefined;
+    const count = (queue: string, totals: KeyQueuesDepth): void => {
       const [taskQueue] = queuesOnWire(reflectors, ref, queue);
       if (taskQueue === undefined) return;
       const { merged, missingKey } = increaseOf(totals, previous?.get(queue));
@@ -25,7 +25,7 @@ export const countKeyedMessages: Job = ({ telemetry, reflectors }) => ({
   },
 });
 
-function increaseOf(now: LinesDepth, before: LinesDepth | undefined): { merged: number; missingKey: number } {
+function increaseOf(now: KeyQueuesDepth, before: KeyQueuesDepth | undefined): { merged: number; missingKey: number } {
   return {
     merged: now.merged - (before?.merged ?? 0),
     missingKey: (now.missingKey ?? 0) - (before?.missingKey ?? 0),

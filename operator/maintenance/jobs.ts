@@ -21,7 +21,7 @@ import { rememberQueues } from './remember-queues.ts';
 import { returnLostMessages } from './return-lost-messages.ts';
 import { stopUnwantedTasks } from './stop-unwanted-tasks.ts';
 import { storeRevokes } from './store-revokes.ts';
-import { tendLines } from './tend-lines.ts';
+import { maintainKeyedQueues } from './tend-lines.ts';
 import { trimRecords } from './trim-records.ts';
 import { unregisterLostDataApi } from './unreachable-data-api.ts';
 import { watchRedisMemory } from './watch-redis-memory.ts';
@@ -42,7 +42,7 @@ export const jobs = {
   readdressStalled,
   releaseDueMessages,
   storeRevokes,
-  tendLines,
+  tendLines: maintainKeyedQueues,
   countKeyedMessages,
   readQueueFacts,
   watchRedisMemory,

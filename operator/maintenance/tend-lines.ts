@@ -33,9 +33,9 @@ const failures = {
 } as const;
 
 /** Maintains the keyed queues of each connection, and removes the rules that no TaskQueue needs any more. */
-export const tendLines: Job = (deps) => ({
+export const maintainKeyedQueues: Job = (deps) => ({
   onConnection: (scope) => {
-    const tender = new LinesTender(scope, deps);
+    const tender = new KeyedQueueMaintainer(scope, deps);
     return {
       run: () => tender.run(),
       see: ({ reading }) => {
@@ -71,7 +71,7 @@ interface Tended {
   failed: number;
 }
 
-class LinesTender {
+class KeyedQueueMaintainer {
   readonly #scope: JobScope;
   readonly #deps: JobDeps;
   readonly #queues = new Map<string, Tended>();
@@ -123,7 +123,7 @@ class LinesTender {
     const [{ timers, log }, { broker, ref }] = [this.#deps, this.#scope.connection];
     const begunAtMs = timers.nowMs();
     try {
-      const { hasWorkLeft, nextInMs = EVERY_MS } = await broker.tendLines(queue);
+      const { hasWorkLeft, nextInMs = EVERY_MS } = await broker.maintainKeyQueues(queue);
       const pauseMs = Math.min(LONGEST_PAUSE_MS, Math.max(1, timers.nowMs() - begunAtMs));
       const waitMs = hasWorkLeft ? pauseMs : Math.min(EVERY_MS, Math.max(SOONEST_MS, nextInMs));
       Object.assign(tended, { dueAtMs: timers.nowMs() + waitMs, hasWorkLeft, failed: 0 });

@@ -253,8 +253,8 @@ export class RunEngine {
    * Passes a reading of the broker to backpressure: for each queue, the messages that wait for a worker, whoever sent
    * them.
    */
-  noteWaiting(waiting: ReadonlyMap<string, number>, lines: Parameters<Window['noteLines']>[0] = new Map()): void {
-    this.#window.noteLines(lines);
+  noteWaiting(waiting: ReadonlyMap<string, number>, keyedFacts: Parameters<Window['setKeyedQueues']>[0] = new Map()): void {
+    this.#window.setKeyedQueues(keyedFacts);
     for (const [queue, count] of waiting) this.#window.noteWaiting(queue, count);
   }
 

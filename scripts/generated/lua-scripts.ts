@@ -122,7 +122,7 @@ const constants: Readonly<Record<string, number | string>> = {
   ...{ FETCHED_BYTES: limits.fetchedBytes, DROPS_KEY: keys.drops, KEY_HEADER: keyHeader },
   ...{ GIVEN_VALUES_TASK: givenValuesTask, GIVEN_LISTS_TASK: givenListsTask, GIVEN_VALUES_HEADER: givenValuesHeader },
   ...{ MESSAGES_A_CALL, REVOKED_MS, SCHEDULE_KEY: keys.schedule, MARKED_KEY: keys.marked, RULES_KEY: keys.traffic },
-  ...{ LINES_KEY: keys.lines('').slice(0, -1), LINED_QUEUES_KEY: keys.linedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
+  ...{ LINES_KEY: keys.keyQueues('').slice(0, -1), LINED_QUEUES_KEY: keys.keyedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
   ...{ BELL_KEY: keys.bell(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
   ...{ YIELDED_HEADER: yieldedHeader, UNBEGUN_HEADER: unbegunHeader, DEATHS_HEADER: deathsHeader },
   ...{ PARKED_KEY: keys.parked(''), PARKED_QUEUES_KEY: keys.parkedQueues, UNPARKED_KEY: keys.unparked('') },

@@ -4,7 +4,7 @@ import { revokeRequest } from '#core/celery/control-message.ts';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { parseConnection, type Connection } from '#core/connection/connection.ts';
-import { RedisLines } from '#io/brokers/key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
@@ -40,7 +40,7 @@ class BrokerTransport implements Transport {
   readonly #brokerRedis: ClientRedis;
   readonly #resultsRedis: ClientRedis;
   readonly #broker: RedisBroker;
-  readonly #lines: RedisLines;
+  readonly #keyQueues: RedisKeyQueues;
   readonly #store: RedisResultStore;
   readonly #notices: ResultNotices;
   readonly #rabbit: RabbitSender | undefined;
@@ -58,7 +58,7 @@ class BrokerTransport implements Transport {
     const redis = { client: this.#brokerRedis.client, prefix: keyPrefix };
     const lists = new QueueLists({ ...redis, told });
     this.#broker = new RedisBroker({ ...redis, lists });
-    this.#lines = new RedisLines({ ...redis, lists });
+    this.#keyQueues = new RedisKeyQueues({ ...redis, lists });
     this.#store = new RedisResultStore({ client: this.#resultsRedis.client, openSubscriber, prefix });
     this.#notices = new ResultNotices(openSubscriber);
     this.#rabbit = amqp && new RabbitSender(amqp, ca);
@@ -99,7 +99,7 @@ class BrokerTransport implements Transport {
   }
 
   async revokeUnique(id: string): Promise<void> {
-    for (const each of await this.#brokerRedis.explained(this.#lines.revokeUnique(id))) await this.revoke(each, true);
+    for (const each of await this.#brokerRedis.explained(this.#keyQueues.revokeUnique(id))) await this.revoke(each, true);
   }
 
   forget(id: string): Promise<void> {

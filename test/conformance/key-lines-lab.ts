@@ -4,7 +4,7 @@ import type { KeyedSpec } from '#core/resources/key-rules-of.ts';
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import { RedisLines } from '#io/brokers/key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
@@ -33,7 +33,7 @@ export const headerOf = (delivery: Delivery | undefined, name: string): string =
 export async function openLab(connect: () => Redis, rules: Rules) {
   const client = connect();
   const broker = new RedisBroker({ client, prefix: '' });
-  const lines = new RedisLines({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
+  const lines = new RedisKeyQueues({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
   const setRules = (spec: Rules): Promise<void> => broker.setRules(new Map([['jobs', trafficRulesOf(spec)]]));
   await setRules(rules);
   const worker = async (podUid = 'pod') => {

@@ -102,7 +102,7 @@ class Sequence {
       twins.nowMs += ms;
       this.#same(await twins.tend());
     }
-    const state = `${new BrokerKeys('').lines('jobs')}state`;
+    const state = `${new BrokerKeys('').keyQueues('jobs')}state`;
     expect([state], this.#story).toEqual(expect.arrayContaining([...(await twins.keysLeft())]));
     await this.#setRules({});
     await twins.tend();

@@ -11,7 +11,7 @@ import { call, headerOf, idsOf, openLab } from './key-lines-lab.ts';
 const redis = redisOfFile();
 beforeEach(() => redis.client().flushall());
 
-const base = new BrokerKeys('').lines('jobs');
+const base = new BrokerKeys('').keyQueues('jobs');
 const calls = (count: number): string[] => Array.from({ length: count }, (_each, at) => call(`m${at}`));
 
 /** The call `one` runs, and these messages are merged into it. */

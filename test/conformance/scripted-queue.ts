@@ -3,7 +3,7 @@ import { listEndings, prioritySeparator, queueKey } from '#core/celery/queue-key
 import { rulesText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { tagHead } from '#io/brokers/delivery-tag.ts';
-import type { LinesReading } from '#io/brokers/key-lines/key-lines.ts';
+import type { KeyQueuesReading } from '#io/brokers/key-lines/key-lines.ts';
 import * as currentScripts from '#io/brokers/lua-scripts.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
 import { redisScript } from '#io/redis/redis-script.ts';
@@ -96,15 +96,15 @@ export class ScriptedQueue {
     return ((await byId.run(this.#client, [], ['', queue, 'Discard', id, this.nowMs])) as string[]).length;
   }
 
-  async tend(withinMs = 0): Promise<LinesReading> {
+  async tend(withinMs = 0): Promise<KeyQueuesReading> {
     const request = JSON.stringify({ prefix: '', queue, endings, withinMs });
     const answer = await withClock(currentScripts.tendLinesLua).run(this.#client, [], [request, this.nowMs]);
-    return JSON.parse(String(answer)) as LinesReading;
+    return JSON.parse(String(answer)) as KeyQueuesReading;
   }
 
   /** The keys of Redis that have messages, or belong to lines. */
   async keysLeft(): Promise<readonly string[]> {
     const all = await this.#client.keys('*');
-    return all.filter((key) => [queue, keys.unacked, keys.lines(queue)].some((head) => key.startsWith(head)));
+    return all.filter((key) => [queue, keys.unacked, keys.keyQueues(queue)].some((head) => key.startsWith(head)));
   }
 }

@@ -114,7 +114,7 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     await tend();
     expect(shown(await take())).toBe('a0');
     const rates = () =>
-      Promise.all([client.get(`${keys.traffic}:next:jobs`), client.zscore(`${keys.lines('jobs')}started`, '=a')]);
+      Promise.all([client.get(`${keys.traffic}:next:jobs`), client.zscore(`${keys.keyQueues('jobs')}started`, '=a')]);
     const before = await rates();
     await revoke(...ids);
     expect(shown(await take(500))).toBe(`${ids.slice(1).join('! ')}!`);

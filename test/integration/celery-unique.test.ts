@@ -135,8 +135,8 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
       const send = (id: string): string => `rare.apply_async(['${id}'], {'tenant': 't'}, task_id='${id}')`;
       await python(`${send('one')}; parked(${send('two')}); print(0)`);
       await pods.get('pod-a')?.stop(90_000);
-      await openBroker().tendLines('celery');
-      expect(await client.zrange(`${keys.lines('celery')}line$=t`, '0', '-1')).toEqual(['one', 'two']);
+      await openBroker().maintainKeyQueues('celery');
+      expect(await client.zrange(`${keys.keyQueues('celery')}line$=t`, '0', '-1')).toEqual(['one', 'two']);
     });
 
   if (kind !== prefork) return;
@@ -163,7 +163,7 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
       const one = workflows.run(spec);
       await until(async () => expect(await client.llen('ran:large')).toBe(1));
       const other = workflows.run(spec);
-      await until(async () => expect(await client.hlen(`${keys.lines('celery')}texts`)).toBe(1));
+      await until(async () => expect(await client.hlen(`${keys.keyQueues('celery')}texts`)).toBe(1));
       const plain = python("r = parked(first.delay('large', 'large')); open_gate('large'); print(len(value(r)))");
       expect([await plain, (await one).result, (await other).result]).toEqual([200_000, '200000', '200000']);
       expect(await client.llen('ran:large')).toBe(1);

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Redis } from 'ioredis';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { RedisLines } from '#io/brokers/key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
@@ -77,7 +77,7 @@ test('with RabbitMQ, parked tasks are listed and dropped, and the bound is named
   const rules = trafficRulesOf({ perKey: { key: 'task' }, maxParked: '1Ki' });
   await new RedisBroker(place).setRules(new Map([['mail', rules]]));
   await client.lpush(`${place.prefix}mail`, ...'efghijklmn'.split('').map((id) => amqpMessage('mail', id).text));
-  await new RedisLines({ ...place, lists: new QueueLists(place) }).tend('mail', 0);
+  await new RedisKeyQueues({ ...place, lists: new QueueLists(place) }).tend('mail', 0);
   const counts = 'jsonpath={.waiting} {.parked} {.beyondMaxParked}';
   expect(await inShop('get', 'backlog', 'mail', '-o', counts)).toBe('11 10 1');
   const said = await kubectlOf(cluster).refused(['-n', 'shop', 'get', 'queuedtasks', '--field-selector', 'taskId=d']);

@@ -132,7 +132,7 @@ describe.each([
     if (broker === 'Redis') await operator.stop();
     expected = await python('send_every_kind()');
     if (broker === 'RabbitMQ') {
-      const texts = `${keys.lines('keyed')}texts`;
+      const texts = `${keys.keyQueues('keyed')}texts`;
       await until('the keyed tasks are parked', patiently.timeout, async () => (await client.hlen(texts)) === 4);
       await operator.stop();
     }

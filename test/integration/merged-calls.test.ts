@@ -111,7 +111,7 @@ describe.each(kinds)('merged calls on $name', (kind) => {
       for (const queue of ['celery', 'other', 'ts']) await broker.prepare({ queue, type: 'classic' });
     }
     await books.setRules(rules);
-    const env = { ARPEGGIO_TEST_GATES: gates, LINES: new BrokerKeys(prefix).lines('').slice(0, -1) };
+    const env = { ARPEGGIO_TEST_GATES: gates, LINES: new BrokerKeys(prefix).keyQueues('').slice(0, -1) };
     const options = { app, redisUrl, env, ...(kind.isRabbit ? { amqpUrl: rabbit.url } : {}), ...kind.options };
     const pod = await startLaunched({ ...options, podUid: 'celery', queues: ['celery', 'other'], concurrency: 6 });
     stops.push(() => pod.stop(0));
@@ -162,7 +162,7 @@ describe.each(kinds)('merged calls on $name', (kind) => {
     const one = workflows.run(spec);
     await hasRun('step');
     const other = workflows.run(spec);
-    await expect.poll(() => workflows.redis.hlen(`${new BrokerKeys('').lines('celery')}texts`), slowly).toBe(1);
+    await expect.poll(() => workflows.redis.hlen(`${new BrokerKeys('').keyQueues('celery')}texts`), slowly).toBe(1);
     writeFileSync(join(gates, 'open-step'), '');
     const ends = await Promise.all([one, other]);
     expect(ends.map(({ result }) => JSON.parse(result) as unknown)).toEqual([

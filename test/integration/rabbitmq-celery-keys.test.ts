@@ -91,7 +91,7 @@ function rowOn(queue: string, title: string, expect: ExpectStatic) {
     haveBegun: (names: string) => until(async () => expect((await begun()).join(' ')).toBe(names)),
     returns: (name: string, result: unknown) => until(async () => expect(await stored(name)).toMatchObject({ result })),
     endsAs: (name: string, status: string) => until(async () => expect(await stored(name)).toMatchObject({ status })),
-    areParked: (count: number) => until(async () => expect(await client.hlen(`${keys.lines(queue)}texts`)).toBe(count)),
+    areParked: (count: number) => until(async () => expect(await client.hlen(`${keys.keyQueues(queue)}texts`)).toBe(count)),
   };
 }
 
@@ -308,9 +308,9 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
 
     test('a worker listens to RabbitMQ only while the operator does not park', async ({ expect }) => {
       const listeners = async () => (await transport.count(['main'])).get('main')?.listeners;
-      await client.set(`${keys.lines('main')}parker`, '');
+      await client.set(`${keys.keyQueues('main')}parker`, '');
       await until(async () => expect(await listeners()).toBe(0));
-      await client.del(`${keys.lines('main')}parker`);
+      await client.del(`${keys.keyQueues('main')}parker`);
       await until(async () => expect(await listeners()).toBe(1));
     });
 
@@ -333,7 +333,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await client.hdel(keys.traffic, 'main-plain');
       await send('b4');
       await until(async () => {
-        await operator.tendLines('main-plain');
+        await operator.maintainKeyQueues('main-plain');
         expect((await begun()).slice(7).toSorted().join(' ')).toBe('b1 b2 b3 b4');
       });
       await client.set(`${row}:second`, '1');
@@ -365,8 +365,8 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await vi.waitUntil(() => pod.child.exitCode !== null, patience);
       await operator.retire('pod-main', 'Stopped');
       await until(async () => {
-        await operator.tendLines('main-plain');
-        expect(await client.zrange(`${keys.lines('main-plain')}line$=a`, '0', '-1')).toEqual([
+        await operator.maintainKeyQueues('main-plain');
+        expect(await client.zrange(`${keys.keyQueues('main-plain')}line$=a`, '0', '-1')).toEqual([
           `${row}:a1`,
           `${row}:a2`,
         ]);

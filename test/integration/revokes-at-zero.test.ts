@@ -95,7 +95,7 @@ test.each([
   await observe();
 
   await runPython({ app, redisUrl: redis.url() }, client(url, keys.revoked, queues));
-  const parked = () => broker.tendLines(keyed).then(() => results.hlen(`${keys.lines(keyed)}texts`));
+  const parked = () => broker.maintainKeyQueues(keyed).then(() => results.hlen(`${keys.keyQueues(keyed)}texts`));
   await expect.poll(parked, within).toBe(CAMPAIGN + 3);
   await runPython(
     { app, redisUrl: redis.url() },

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
-import { RedisLines } from '#io/brokers/key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { contentsOnRedis } from '#io/brokers/redis/redis-contents.ts';
 import { otherQueuesOnRedis } from '#io/brokers/redis/waiting/other-queues.ts';
@@ -179,7 +179,7 @@ describe('in a queue with perKey and unique', () => {
     await client.lpush('tenants', ...many(600, 'report', `[${secret}]`), ...many(3, 'index', '["quiet"]'));
     await client.lpush('tenants', textOf('pickled', 'report').replace('application/json', 'application/x-pickle'));
     // The operator sorts only the queues of pools.
-    const lines = new RedisLines({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
+    const lines = new RedisKeyQueues({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
     await until('all is sorted', within.timeout, async () => (await lines.tend('tenants', 0)).parked === 604);
     const depth = () => kubectl('get', 'tq', 'tenants', asViewer, '-o', 'jsonpath={.status.waiting}').catch(String);
     await until('a viewer sees the count', within.timeout, async () => (await depth()) === '604');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
-import { RedisLines } from '#io/brokers/key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { runPython } from '../support/celery.ts';
 import { WorkerHarness } from '../support/worker-harness.ts';
@@ -85,7 +85,7 @@ describe('equal calls of a Celery client', () => {
 
   beforeAll(async () => {
     const client = harness.queues;
-    const lines = new RedisLines({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
+    const lines = new RedisKeyQueues({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
     monitor = await client.monitor();
     monitor.on('monitor', (_time, args: string[]) => commands.push(args.join(' ')));
     await setRules(true);

@@ -65,7 +65,7 @@ async function lab(rules: Partial<KeyRules> = {}, wish: Omit<QueueWish, 'queue'>
   const read = () => broker.readDepths({ queues: [queue], podUids: [] });
   const tendUntil = (lines: object) =>
     until(async () => {
-      await broker.tendLines(queue);
+      await broker.maintainKeyQueues(queue);
       expect((await read()).lines?.get(queue)).toMatchObject(lines);
     });
   const worker = async (podUid = 'pod'): Promise<RabbitConsumer> => {
@@ -123,14 +123,14 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
     const { send, tendUntil, parkUnacknowledged, worker, client, keys, queue } = await lab({}, { type });
     await send('a1 a2 a3');
     // The worker must not get the copies before it has taken the messages.
-    await client.set(`${keys.lines(queue)}parker`, '');
+    await client.set(`${keys.keyQueues(queue)}parker`, '');
     await parkUnacknowledged(3);
     const one = await worker();
     await finish(one, await claimAll(one, 1));
     await claimAll(one, 1);
     await send('a1 z1');
     await tendUntil({ parked: 3, unsorted: 0 });
-    await until(async () => expect(await client.hexists(`${keys.lines(queue)}texts`, 'z1')).toBe(1));
+    await until(async () => expect(await client.hexists(`${keys.keyQueues(queue)}texts`, 'z1')).toBe(1));
     expect(
       idsOf(await one.claim(9))
         .split(' ')
@@ -142,13 +142,13 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
     const { queue, broker, client, keys, send, read, worker, textOf } = await lab({ parkedBytes: 5_000 }, { type });
     await send(numbered(40));
     await until(async () => {
-      await broker.tendLines(queue);
-      expect(Number(await client.hget(`${keys.lines(queue)}state`, 'bytes'))).toBeGreaterThanOrEqual(5_000);
+      await broker.maintainKeyQueues(queue);
+      expect(Number(await client.hget(`${keys.keyQueues(queue)}state`, 'bytes'))).toBeGreaterThanOrEqual(5_000);
     });
     expect((await read()).lines?.get(queue)?.parked).toBeLessThan(5_000 / textOf('a0').length + 3);
     const [one, taken] = [await worker(), [] as Delivery[]];
     await until(async () => {
-      await broker.tendLines(queue);
+      await broker.maintainKeyQueues(queue);
       taken.push(...(await one.claim(40)));
       expect(taken).toHaveLength(40);
     });
@@ -164,7 +164,7 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
     await setRule(false);
     const returnAll = () =>
       until(async () => {
-        await broker.tendLines(queue);
+        await broker.maintainKeyQueues(queue);
         expect((await read()).linedQueues).toEqual(new Set());
       });
     await returnAll();
@@ -224,14 +224,14 @@ describe.concurrent('parking', () => {
     // The time passes in which the call is known to have been parked, and to be over.
     const { call } = callOf(textOf('a1'), '');
     await until(async () => {
-      await broker.tendLines(queue);
+      await broker.maintainKeyQueues(queue);
       expect(await client.ttl(keys.parked(call))).toBeLessThan(60);
       expect((await client.get(keys.call(call))) ?? '').not.toMatch(/^Held/);
     });
     await client.del(keys.parked(call), keys.call(call));
     line.pointAt(rabbit.address.port);
     await until(async () => {
-      await broker.tendLines(queue).catch(() => undefined);
+      await broker.maintainKeyQueues(queue).catch(() => undefined);
       expect(await client.ttl(keys.parked(call))).toBeGreaterThan(60);
     });
     await send('b1');
@@ -300,7 +300,7 @@ describe.concurrent('parking', () => {
     await setRule(false);
     const [feed, got] = [transport.feed([queue]), [] as { text: string }[]];
     await until(async () => {
-      await broker.tendLines(queue);
+      await broker.maintainKeyQueues(queue);
       expect(got.push(...(await feed.take(1)))).toBe(1);
     });
     expect([idsOf(got), got[0]?.text.includes(mergedHeader)]).toEqual(['a2', false]);
@@ -328,7 +328,7 @@ test('a full Redis without reserve parks nothing, and loses nothing', async () =
   });
   await send('a2 a3');
   await until(async () => {
-    await broker.tendLines(queue);
+    await broker.maintainKeyQueues(queue);
     expect((await transport.count([queue])).get(queue)?.listeners).toBe(0);
   });
   await tendUntil({ parked: 1, unsorted: 2 });

@@ -118,7 +118,7 @@ describe.each([
     await setRules();
     await send('a b c d e f');
     await until(async () => {
-      await broker.tendLines(queue);
+      await broker.maintainKeyQueues(queue);
       const { lines } = await broker.readDepths({ queues: [queue], podUids: [] });
       expect(lines?.get(queue)).toMatchObject({ parked: 6, unsorted: 0 });
     });

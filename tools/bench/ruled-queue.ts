@@ -24,13 +24,13 @@ export async function setRules({ client, redis, options }: Bench, rules: Rules):
   const hasLines = (rules.perKey ?? rules.unique) !== undefined;
   await until(`the queue has the rules ${JSON.stringify(rules)}`, patienceMs(options), async () => {
     const stored = await redis.hget(keys.traffic, benchQueue);
-    return stored === wanted && (await redis.sismember(keys.linedQueues, benchQueue)) === Number(hasLines);
+    return stored === wanted && (await redis.sismember(keys.keyedQueues, benchQueue)) === Number(hasLines);
   });
 }
 
 /** What the lines of the queue keep in Redis once no task has a place there any more. */
 export async function bytesOfIdleLines({ redis, options }: Bench): Promise<number> {
-  const base = keys.lines(benchQueue);
+  const base = keys.keyQueues(benchQueue);
   await until('all places are free', patienceMs(options), async () => (await redis.exists(`${base}workers`)) === 0);
   const sizes = await Promise.all((await redis.keys(`${base}*`)).map((key) => redis.memory('USAGE', key)));
   return sizes.reduce<number>((sum, bytes) => sum + (bytes ?? 0), 0);

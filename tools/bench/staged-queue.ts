@@ -34,7 +34,7 @@ function inRedis(redis: Redis, queue: string): StagedQueue {
     open: async () => {
       await redis.rename(staging, queue);
     },
-    waiting: async () => (await redis.llen(queue)) || redis.hlen(`${new BrokerKeys('').lines(queue)}texts`),
+    waiting: async () => (await redis.llen(queue)) || redis.hlen(`${new BrokerKeys('').keyQueues(queue)}texts`),
     close: () => Promise.resolve(),
   };
 }

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { runByLines } from '../../scripts/command.ts';
+import { runLineBuffered } from '../../scripts/command.ts';
 import type { SuiteName } from './request.mjs';
 
 const withServers: readonly SuiteName[] = ['servers', 'integration'];
@@ -57,5 +57,5 @@ export function beginProvisions(
 
 /** Installers block their process, which here would hold back the output of the tests that run meanwhile. */
 function inOwnProcess(name: ProvisionName): Promise<unknown> {
-  return runByLines({ name, argv: ['node', join(import.meta.dirname, 'provide.ts'), name] });
+  return runLineBuffered({ name, argv: ['node', join(import.meta.dirname, 'provide.ts'), name] });
 }

@@ -9,7 +9,7 @@ import { pause, type WorkerClock } from '../runtime/worker-clock.ts';
 import type { LoggedRun, RunLogs } from '../runtime/worker-ports.ts';
 import type { CallLogging, LogLevel } from '../tasks/call.ts';
 import { journalEnd, type LoggedAttempt, type Rescued } from './journal.ts';
-import { keptLine } from './kept-line.ts';
+import { formatLogLine } from './kept-line.ts';
 import { LogSender, type SenderPorts } from './log-sender.ts';
 import { LogTail } from './log-tail.ts';
 
@@ -101,7 +101,7 @@ export class AttemptLogs implements RunLogs {
     const at =
       (level: LogLevel) =>
       ({ task: _task, taskId: _id, key: _key, ...fields }: Readonly<Record<string, unknown>>, text: string) =>
-        this.add(run, keptLine(level, text, fields));
+        this.add(run, formatLogLine(level, text, fields));
     tellFailure({ debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') }, run.message, outcome);
   }
 

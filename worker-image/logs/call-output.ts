@@ -3,7 +3,7 @@
 import { logLimits } from '#core/logs/kept-log.ts';
 import type { CallHost, TaskCall } from '../tasks/call.ts';
 import { journalLine } from './journal.ts';
-import { keptLine } from './kept-line.ts';
+import { formatLogLine } from './kept-line.ts';
 
 type Output = Pick<CallHost, 'log' | 'print'>;
 
@@ -26,7 +26,7 @@ export function withJournal<Host extends Output>(
   };
   const output: Output = {
     log(level, message, fields) {
-      journal(keptLine(level, message, fields));
+      journal(formatLogLine(level, message, fields));
       host.log(level, message, fields);
     },
     print(text, stream) {

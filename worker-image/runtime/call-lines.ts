@@ -3,16 +3,16 @@
 import type { TaskCall } from '../tasks/call.ts';
 
 /** The maximum expected duration of all calls of a batch together. */
-const LINE_MS = 1;
+const BATCH_BUDGET_MS = 1;
 /** The expected time of a task is a moving average over about this many calls. */
 const WINDOW = 16;
 /** A longer call counts as this long. Its thread may only have lost the CPU, which says nothing about the task. */
-const MAX_SAMPLE_MS = 2 * LINE_MS;
+const MAX_SAMPLE_MS = 2 * BATCH_BUDGET_MS;
 /** Each time a task stalls a batch, its batches get this many times shorter. */
 const HELD_UP_FACTOR = 4;
 
 /** Estimates the duration of each task from its latest calls, and batches those that are quick. */
-export class CallLines {
+export class QuickCallBatcher {
   readonly #estimates = new Map<string, { ms: number; samples: number }>();
 
   /** Records how long a call of a task took. */
@@ -30,24 +30,24 @@ export class CallLines {
   heldUp(task: string): void {
     const estimate = this.#estimates.get(task);
     if (estimate === undefined) return;
-    estimate.ms = Math.min(Math.max(estimate.ms * HELD_UP_FACTOR, LINE_MS / HELD_UP_FACTOR ** 2), MAX_SAMPLE_MS);
+    estimate.ms = Math.min(Math.max(estimate.ms * HELD_UP_FACTOR, BATCH_BUDGET_MS / HELD_UP_FACTOR ** 2), MAX_SAMPLE_MS);
   }
 
   /** Divides calls into batches, in order. A call that is not known to be quick is a batch by itself. */
   of<Item extends { readonly call: TaskCall }>(calls: readonly Item[]): readonly (readonly Item[])[] {
-    const lines: Item[][] = [];
-    let [line, lineMs]: [Item[], number] = [[], Infinity];
+    const batches: Item[][] = [];
+    let [batch, batchMs]: [Item[], number] = [[], Infinity];
     for (const each of calls) {
       const ms = this.#estimates.get(each.call.request.task)?.ms ?? Infinity;
-      if (ms > LINE_MS / 2) lines.push([each]);
-      else if (lineMs + ms <= LINE_MS) {
-        line.push(each);
-        lineMs += ms;
+      if (ms > BATCH_BUDGET_MS / 2) batches.push([each]);
+      else if (batchMs + ms <= BATCH_BUDGET_MS) {
+        batch.push(each);
+        batchMs += ms;
       } else {
-        [line, lineMs] = [[each], ms];
-        lines.push(line);
+        [batch, batchMs] = [[each], ms];
+        batches.push(batch);
       }
     }
-    return lines;
+    return batches;
   }
 }

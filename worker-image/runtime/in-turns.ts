@@ -3,12 +3,12 @@
  */
 export class InTurns<Item> {
   /** The items of each key. The key that is served next comes first. */
-  readonly #lines = new Map<string | undefined, Set<Item>>();
-  readonly #lineOf: (item: Item) => string | undefined;
+  readonly #queues = new Map<string | undefined, Set<Item>>();
+  readonly #keyOf: (item: Item) => string | undefined;
   #size = 0;
 
-  constructor(lineOf: (item: Item) => string | undefined) {
-    this.#lineOf = lineOf;
+  constructor(keyOf: (item: Item) => string | undefined) {
+    this.#keyOf = keyOf;
   }
 
   get size(): number {
@@ -16,30 +16,30 @@ export class InTurns<Item> {
   }
 
   add(item: Item): void {
-    const name = this.#lineOf(item);
-    this.#lines.set(name, (this.#lines.get(name) ?? new Set<Item>()).add(item));
+    const name = this.#keyOf(item);
+    this.#queues.set(name, (this.#queues.get(name) ?? new Set<Item>()).add(item));
     this.#size += 1;
   }
 
   delete(item: Item): void {
-    const name = this.#lineOf(item);
-    const line = this.#lines.get(name);
-    if (line?.delete(item) === true) this.#size -= 1;
-    if (line?.size === 0) this.#lines.delete(name);
+    const name = this.#keyOf(item);
+    const queue = this.#queues.get(name);
+    if (queue?.delete(item) === true) this.#size -= 1;
+    if (queue?.size === 0) this.#queues.delete(name);
   }
 
   /** All items, in the order in which they are served. */
   list(): readonly Item[] {
     const rounds: Item[][] = [];
-    for (const line of this.#lines.values()) [...line].forEach((item, at) => (rounds[at] ??= []).push(item));
+    for (const queue of this.#queues.values()) [...queue].forEach((item, at) => (rounds[at] ??= []).push(item));
     return rounds.flat();
   }
 
   /** Moves the first key to the back, after it was served. */
   turn(): void {
-    const [first] = this.#lines;
+    const [first] = this.#queues;
     if (first === undefined) return;
-    this.#lines.delete(first[0]);
-    this.#lines.set(...first);
+    this.#queues.delete(first[0]);
+    this.#queues.set(...first);
   }
 }

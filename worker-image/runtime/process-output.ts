@@ -1,7 +1,7 @@
 import type { Readable } from 'node:stream';
 
 /** In characters. A longer line is forwarded although it has not ended. */
-const LONGEST_LINE = 16_384;
+const MAX_LINE_LENGTH = 16_384;
 
 /**
  * Line-buffers the stdout or stderr of a task process, so that the output of different processes does not interleave
@@ -16,7 +16,7 @@ export class ProcessOutput {
     stream.setEncoding('utf8').on('data', (chunk: string) => {
       const text = this.#rest + chunk;
       const whole = text.lastIndexOf('\n') + 1;
-      const end = text.length - whole > LONGEST_LINE ? text.length : whole;
+      const end = text.length - whole > MAX_LINE_LENGTH ? text.length : whole;
       this.#rest = text.slice(end);
       if (end > 0) hear(text.slice(0, end));
     });

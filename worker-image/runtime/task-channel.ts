@@ -2,7 +2,7 @@
 // thread.
 import { Worker } from 'node:worker_threads';
 import { PrintBacklog } from '../logs/print-backlog.ts';
-import type { LineGate } from '../tasks/line-gate.ts';
+import type { BatchGate } from '../tasks/line-gate.ts';
 import type { SharedResults } from '../tasks/shared-results.ts';
 import type { FromTaskThread, TaskSettings, TaskThreadData, ToTaskThread } from '../tasks/thread-message.ts';
 
@@ -30,7 +30,7 @@ export interface TaskChannel {
   terminate(): Promise<unknown>;
 }
 
-export function startThread(url: URL, settings: TaskSettings, gate: LineGate, results: SharedResults): TaskChannel {
+export function startThread(url: URL, settings: TaskSettings, gate: BatchGate, results: SharedResults): TaskChannel {
   const backlog = new PrintBacklog();
   const workerData: TaskThreadData = {
     ...settings,

@@ -7,7 +7,7 @@ import type { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import type { PrintStream } from '../tasks/call.ts';
 import { frameOf, FrameReader } from '../tasks/frames.ts';
-import type { LineGate } from '../tasks/line-gate.ts';
+import type { BatchGate } from '../tasks/line-gate.ts';
 import { endFamily, familyVariable } from '../tasks/process-family.ts';
 import { processFiles, type FromTaskThread, type TaskSettings, type ToTaskThread } from '../tasks/thread-message.ts';
 import { ChildDeaths } from './child-death.ts';
@@ -15,7 +15,7 @@ import { ProcessEnded } from './process-ended.ts';
 import { ProcessOutput } from './process-output.ts';
 import type { ChannelEvents, TaskChannel } from './task-channel.ts';
 
-type Line = ToTaskThread & { readonly kind: 'Line' };
+type BatchMessage = ToTaskThread & { readonly kind: 'Line' };
 
 /** What Node writes before it aborts a process whose heap is full. */
 const heapIsFull = /^FATAL ERROR: .*JavaScript heap out of memory/m;
@@ -25,7 +25,7 @@ const deaths = new ChildDeaths();
 export interface ProcessOptions {
   readonly url: URL;
   readonly settings: TaskSettings;
-  readonly gate: LineGate;
+  readonly gate: BatchGate;
   /** Whether what native code and child processes print becomes lines of the task's log. */
   readonly logsOutput: boolean;
 }
@@ -41,7 +41,7 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
   readonly #outputs: ProcessOutput[] = [];
   readonly #gone = Promise.withResolvers<undefined>();
   /** The batch that waits until the process has replied to a `Knock`, which shows that it is not blocked. */
-  #offered: Line | undefined;
+  #offered: BatchMessage | undefined;
   /** The number of the running call, or 0. */
   #n = 0;
   #isEnded = false;
@@ -126,20 +126,20 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
 
   /** The process is not blocked. It gets the batch, unless that has gone to another process by now. */
   #claim(): void {
-    const line = this.#offered;
+    const batch = this.#offered;
     this.#offered = undefined;
-    if (line === undefined || this.#isEnded) return;
-    const isOurs = this.#options.gate.claim(line.n);
-    if (isOurs) this.#begin(line);
-    this.emit('message', isOurs ? { kind: 'Began', n: line.n } : { kind: 'Free' });
+    if (batch === undefined || this.#isEnded) return;
+    const isOurs = this.#options.gate.claim(batch.n);
+    if (isOurs) this.#begin(batch);
+    this.emit('message', isOurs ? { kind: 'Began', n: batch.n } : { kind: 'Free' });
   }
 
-  #begin(line: Line): void {
+  #begin(batch: BatchMessage): void {
     for (const output of this.#outputs) output.flush();
-    this.#n = line.n;
+    this.#n = batch.n;
     this.#died = deaths.watch();
     this.#isHeapFull = false;
-    this.#send(line);
+    this.#send(batch);
   }
 
   #print(text: string, stream: PrintStream): void {

@@ -9,7 +9,7 @@ import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { mostDeathsHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import { keptLine } from '../logs/kept-line.ts';
+import { formatLogLine } from '../logs/kept-line.ts';
 import { isMap } from '../tasks/run-map.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { CallSupport } from './call-runner.ts';
@@ -195,7 +195,7 @@ export class TaskRuns {
       },
       log: (level, text, fields) => {
         log[level]({ ...fields, task: message.task, taskId: message.id }, text);
-        if (!running.isLogClosed) logs?.add(running, keptLine(level, text, fields));
+        if (!running.isLogClosed) logs?.add(running, formatLogLine(level, text, fields));
       },
       print: (text) => {
         if (!running.isLogClosed) logs?.add(running, text);

@@ -6,10 +6,10 @@ import { withJournal } from '../logs/call-output.ts';
 import type { TaskCall } from '../tasks/call.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import { BlockedThreads } from './blocked-threads.ts';
-import { CallLines } from './call-lines.ts';
+import { QuickCallBatcher } from './call-lines.ts';
 import type { CallRunner, CallSupport } from './call-runner.ts';
 import { EndingThreads } from './ending-threads.ts';
-import { ThreadSlot, type LineEvents, type ThreadCall, type ThreadOptions } from './thread-slot.ts';
+import { ThreadSlot, type BatchEvents, type ThreadCall, type ThreadOptions } from './thread-slot.ts';
 
 const ending = 'the worker ends';
 /** The delay before each retry. The modules have loaded before, so a failure may be transient. */
@@ -37,7 +37,7 @@ export class ThreadRunner implements CallRunner {
   readonly #ending: EndingThreads;
   /** How many threads are loading their tasks. */
   #starting = 0;
-  readonly #lines = new CallLines();
+  readonly #batcher = new QuickCallBatcher();
   /** The calls that have no thread yet, oldest first. They get whichever thread is ready first, old or new. */
   #waiting: ThreadCall[] = [];
   #isDispatchDue = false;
@@ -47,10 +47,10 @@ export class ThreadRunner implements CallRunner {
   #stepTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
-  readonly #events: LineEvents = {
-    took: (task, ms) => this.#lines.took(task, ms),
+  readonly #events: BatchEvents = {
+    took: (task, ms) => this.#batcher.took(task, ms),
     returned: (calls, behind) => {
-      this.#lines.heldUp(behind);
+      this.#batcher.heldUp(behind);
       this.#waiting.unshift(...calls);
       this.#dispatchSoon();
     },
@@ -127,30 +127,30 @@ export class ThreadRunner implements CallRunner {
         end({ kind: 'Lost', message: `Worker exited prematurely: ${ending}`, told: ending });
     }
     const unserved: (readonly ThreadCall[])[] = [];
-    for (const line of this.#linesOf(this.#waiting.splice(0))) {
+    for (const batch of this.#batchesOf(this.#waiting.splice(0))) {
       const slot = this.#takeIdle();
-      if (slot === undefined) unserved.push(line);
+      if (slot === undefined) unserved.push(batch);
       else {
         this.#busy.add(slot);
-        slot.run(withoutRevoked(line), this.#events);
+        slot.run(withoutRevoked(batch), this.#events);
       }
     }
     this.#waiting = [...this.#waiting, ...unserved.flat()];
     if (unserved.length > 0) this.#startThreads(unserved.length);
   }
 
-  #linesOf(calls: readonly ThreadCall[]): readonly (readonly ThreadCall[])[] {
+  #batchesOf(calls: readonly ThreadCall[]): readonly (readonly ThreadCall[])[] {
     const { tasks = Infinity, kibibytes = Infinity } = this.#options.limits ?? {};
     // The limits of a thread are only checked between batches, but must hold for each call.
     const areSingle = this.#options.ownProcess === true || Math.min(tasks, kibibytes) < Infinity;
-    return areSingle ? calls.map((each) => [each]) : this.#lines.of(calls);
+    return areSingle ? calls.map((each) => [each]) : this.#batcher.of(calls);
   }
 
-  #startThreads(waitingLines: number): void {
+  #startThreads(waitingBatches: number): void {
     if (this.#blocked.isFull) return;
     const mayGetFreeSoon = this.#waitedSteps === 0 && this.#busy.size > this.#blocked.size;
     const allowed = mayGetFreeSoon ? 0 : 2 ** Math.floor(this.#waitedSteps / STEPS_TO_DOUBLE);
-    while (this.#starting < Math.min(allowed, waitingLines)) void this.#startThread();
+    while (this.#starting < Math.min(allowed, waitingBatches)) void this.#startThread();
     this.#hasWaitedInStep = true;
     this.#stepTimer ??= setTimeout(() => this.#endStep(), START_STEP_MS);
   }
@@ -170,9 +170,9 @@ export class ThreadRunner implements CallRunner {
     } catch (error) {
       const { name, message } = error as Error;
       const noThread = `no ${this.#options.ownProcess === true ? 'process' : 'thread'} could be begun`;
-      const [line = [], ...others] = this.#linesOf(this.#waiting);
+      const [batch = [], ...others] = this.#batchesOf(this.#waiting);
       this.#waiting = others.flat();
-      for (const { end } of line)
+      for (const { end } of batch)
         end({ kind: 'Lost', message: `${noThread}: ${message}`, told: `${noThread} (${name})` });
     }
     this.#starting -= 1;
@@ -226,8 +226,8 @@ export class ThreadRunner implements CallRunner {
 }
 
 /** Ends the calls that were revoked while they waited for a thread, which may take seconds, and returns the others. */
-function withoutRevoked(line: readonly ThreadCall[]): readonly ThreadCall[] {
-  const revoked = line.filter(({ support }) => support.isRevoked());
+function withoutRevoked(batch: readonly ThreadCall[]): readonly ThreadCall[] {
+  const revoked = batch.filter(({ support }) => support.isRevoked());
   for (const { end } of revoked) end({ kind: 'Revoked', reason: 'terminated' });
-  return revoked.length === 0 ? line : line.filter((each) => !revoked.includes(each));
+  return revoked.length === 0 ? batch : batch.filter((each) => !revoked.includes(each));
 }

@@ -3,7 +3,7 @@
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { TaskCall } from '../tasks/call.ts';
 import type { LeftError } from '../tasks/left-error.ts';
-import { LineGate } from '../tasks/line-gate.ts';
+import { BatchGate } from '../tasks/line-gate.ts';
 import { packCall } from '../tasks/packed-call.ts';
 import { SharedResults } from '../tasks/shared-results.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
@@ -59,7 +59,7 @@ export interface ThreadCall {
 }
 
 /** What a thread reports about a batch of calls. */
-export interface LineEvents {
+export interface BatchEvents {
   took(task: string, ms: number): void;
   /** These calls have not started, and will not run in this thread. They waited behind a call of the task `behind`. */
   returned(calls: readonly ThreadCall[], behind: string): void;
@@ -75,7 +75,7 @@ type Ended = Omit<FromTaskThread & { readonly kind: 'Ended' }, 'kind' | 'n'>;
 
 /** The memory that the main thread shares with a task thread. */
 interface Shared {
-  readonly gate: LineGate;
+  readonly gate: BatchGate;
   readonly results: SharedResults;
 }
 
@@ -83,12 +83,12 @@ interface Shared {
 export class ThreadSlot {
   readonly tasks: readonly TaskInfo[];
   readonly #worker: TaskChannel;
-  readonly #gate: LineGate;
+  readonly #gate: BatchGate;
   readonly #results: SharedResults;
   readonly #ending: EndingThreads;
   /** The calls that have not ended. The first one has the number `#n`. */
-  #line: ThreadCall[] = [];
-  #events: LineEvents | undefined;
+  #batch: ThreadCall[] = [];
+  #events: BatchEvents | undefined;
   #patience: NodeJS.Timeout | undefined;
   #n = 0;
   /** The number of the latest call that is known to have started. All calls before it have ended. */
@@ -118,7 +118,7 @@ export class ThreadSlot {
       if (error instanceof ProcessEnded) this.#death ??= error.lost;
       this.#die(`its thread ended with ${describe(error)}`, { told, isOutOfMemory });
       // An error may overtake the messages that end earlier calls. They all arrive before `exit`.
-      if (this.#line.length === 1) this.#loseCalls();
+      if (this.#batch.length === 1) this.#loseCalls();
     });
     worker.on('exit', (code) => {
       this.#die(`its thread ended with code ${code}`);
@@ -129,7 +129,7 @@ export class ThreadSlot {
   /** Throws `TasksUnusable` when the modules cannot be loaded. */
   static async open(options: ThreadOptions, ending: EndingThreads): Promise<ThreadSlot> {
     const { url, tasksPath, onLeft, limits, ownProcess = false, logsOutput = false } = options;
-    const [gate, settings] = [new LineGate(), { tasksPath, tellsMemory: Number.isFinite(limits?.kibibytes) }];
+    const [gate, settings] = [new BatchGate(), { tasksPath, tellsMemory: Number.isFinite(limits?.kibibytes) }];
     const results = new SharedResults();
     const worker: TaskChannel = ownProcess
       ? new TaskProcess({ url, settings, gate, logsOutput })
@@ -162,10 +162,10 @@ export class ThreadSlot {
   }
 
   /** Runs a batch of calls, which may be empty, one after the other. The thread has to be alive and free. */
-  run(line: readonly ThreadCall[], events: LineEvents): void {
-    this.#line = [...line];
+  run(batch: readonly ThreadCall[], events: BatchEvents): void {
+    this.#batch = [...batch];
     this.#events = events;
-    if (line.length === 0) {
+    if (batch.length === 0) {
       this.#goOn();
       return;
     }
@@ -173,11 +173,11 @@ export class ThreadSlot {
     // thread's first call is never taken back.
     const isNew = this.#calls === 0;
     this.#n = this.#calls + 1;
-    this.#calls += line.length;
+    this.#calls += batch.length;
     this.#results.clear();
     this.#gate.open(isNew ? this.#n + 1 : this.#n);
-    this.#tell({ kind: 'Line', n: this.#n, calls: line.map(({ call }) => packCall(call)) });
-    if (isNew) this.#beginLine();
+    this.#tell({ kind: 'Line', n: this.#n, calls: batch.map(({ call }) => packCall(call)) });
+    if (isNew) this.#beginBatch();
     else this.#awaitClaim(CLAIM_STEPS);
   }
 
@@ -195,15 +195,15 @@ export class ThreadSlot {
     else this.#patience = setTimeout(() => this.#awaitClaim(steps - 1), CLAIM_STEP_MS);
   }
 
-  #beginLine(): void {
+  #beginBatch(): void {
     clearTimeout(this.#patience);
-    if (this.#line.length > 1) this.#patience = setTimeout(() => this.#takeBack(), PATIENCE_MS);
+    if (this.#batch.length > 1) this.#patience = setTimeout(() => this.#takeBack(), PATIENCE_MS);
     this.#goOn();
   }
 
   /** Call this when the first call of the batch has started, or when none remains. */
   #goOn(): void {
-    const [first] = this.#line;
+    const [first] = this.#batch;
     if (first === undefined) {
       clearTimeout(this.#patience);
       const events = this.#events;
@@ -215,13 +215,13 @@ export class ThreadSlot {
     this.#lastTask = first.call.request.task;
     first.support.begin();
     first.support.onStop((reason) => {
-      if (this.#line[0] === first) this.#tell({ kind: 'Abort', n, reason });
+      if (this.#batch[0] === first) this.#tell({ kind: 'Abort', n, reason });
     });
     first.support.onCut(() => {
-      if (this.#line[0] !== first) return;
+      if (this.#batch[0] !== first) return;
       this.#takeBack();
       // If a later call has started, this one has ended, and the thread belongs to that call.
-      if (this.#line[0] === first && this.#line.length === 1) void this.kill('its time was over');
+      if (this.#batch[0] === first && this.#batch.length === 1) void this.kill('its time was over');
     });
   }
 
@@ -229,8 +229,8 @@ export class ThreadSlot {
   #takeBack(): void {
     const unclaimed = this.#gate.close();
     if (unclaimed === Infinity) return;
-    const left = this.#line.splice(unclaimed - this.#n);
-    const before = this.#line.at(-1);
+    const left = this.#batch.splice(unclaimed - this.#n);
+    const before = this.#batch.at(-1);
     if (left.length > 0) {
       if (before === undefined) this.#events?.refused(left, this);
       else this.#events?.returned(left, before.call.request.task);
@@ -242,7 +242,7 @@ export class ThreadSlot {
   #endBefore(begun: number): void {
     this.#begun = Math.max(this.#begun, begun);
     while (this.#n < this.#begun) {
-      const [first] = this.#line;
+      const [first] = this.#batch;
       const shared = first && this.#results.read(this.#n);
       if (first === undefined || shared === undefined) return;
       const outcome = { kind: 'Succeeded', resultText: shared.resultText } as const;
@@ -259,10 +259,10 @@ export class ThreadSlot {
     if (!('n' in message)) return;
     const { n } = message;
     this.#endBefore(n);
-    const [first] = this.#line;
+    const [first] = this.#batch;
     // Code that still runs after its call has ended may send messages. They are ignored.
     if (first === undefined || n !== this.#n) return;
-    if (message.kind === 'Began') this.#beginLine();
+    if (message.kind === 'Began') this.#beginBatch();
     if (message.kind === 'Ended') this.#end(first, message);
     else this.#passOn(first, message);
     this.#endBefore(n);
@@ -290,7 +290,7 @@ export class ThreadSlot {
     this.#kibibytes = kibibytes;
     this.#events?.took(call.request.task, tookMs);
     if (goesOn) this.#die('its call had failed and went on');
-    this.#line.shift();
+    this.#batch.shift();
     this.#n += 1;
     end(outcome);
     this.#goOn();
@@ -305,7 +305,7 @@ export class ThreadSlot {
 
   #loseCalls(): void {
     if (this.#death === undefined) return;
-    for (const { end } of this.#line.splice(0)) end(this.#death);
+    for (const { end } of this.#batch.splice(0)) end(this.#death);
     this.#goOn();
   }
 }

@@ -5,7 +5,7 @@
  *
  * The counter is the number of the next call that the thread may claim. Its very first call needs no claim.
  */
-export class LineGate {
+export class BatchGate {
   readonly memory: SharedArrayBuffer;
   readonly #next: BigInt64Array;
 

@@ -24,7 +24,7 @@ let current: { readonly n: number; readonly link: ThreadHost } | undefined;
 let atStake: TaskCall | 'Coming' | undefined;
 let wantsExit = false;
 
-async function runLine(registry: Registry, first: number, calls: readonly PackedCall[]): Promise<void> {
+async function runBatch(registry: Registry, first: number, calls: readonly PackedCall[]): Promise<void> {
   for (const [at, packed] of calls.entries()) {
     const [n, call, beganMs] = [first + at, unpackCall(packed), performance.now()];
     const link = openThreadHost(n, tell);
@@ -57,17 +57,17 @@ function share(link: ThreadHost, { n, outcome, tookMs }: { n: number; outcome: C
 /**
  * Code that an earlier call left running may have blocked the thread so long that the batch has gone to another one.
  */
-function takeLine(registry: Registry, n: number, calls: readonly PackedCall[]): void {
+function claimBatch(registry: Registry, n: number, calls: readonly PackedCall[]): void {
   const isClaimed = n === 1 || gate === undefined;
   const isOurs = isClaimed || gate.claim(n);
   if (!isClaimed) tell(isOurs ? { kind: 'Began', n } : { kind: 'Free' });
   if (!isOurs) return;
   results?.clear();
-  void runLine(registry, n, calls);
+  void runBatch(registry, n, calls);
 }
 
 function serve(registry: Registry, message: ToTaskThread): void {
-  if (message.kind === 'Line') takeLine(registry, message.n, message.calls);
+  if (message.kind === 'Line') claimBatch(registry, message.n, message.calls);
   else if (message.kind === 'Knock') {
     atStake = 'Coming';
     tell({ kind: 'Here' });

@@ -3,7 +3,7 @@
 import { getHeapStatistics } from 'node:v8';
 import { workerData, type MessagePort } from 'node:worker_threads';
 import { PrintBacklog } from '../logs/print-backlog.ts';
-import { LineGate } from './line-gate.ts';
+import { BatchGate } from './line-gate.ts';
 import { SharedResults } from './shared-results.ts';
 import type { FromTaskThread, TaskSettings, TaskThreadData, ToTaskThread } from './thread-message.ts';
 
@@ -11,7 +11,7 @@ export interface WorkerLink extends TaskSettings {
   readonly tell: (message: FromTaskThread) => void;
   listen(hear: (message: ToTaskThread) => void): void;
   /** Absent in a process, which shares no memory with the worker. The worker claims calls for it, after a `Knock`. */
-  readonly gate?: LineGate;
+  readonly gate?: BatchGate;
   /** Absent in a process, too. */
   readonly results?: SharedResults;
   bytesInUse(): number;
@@ -23,7 +23,7 @@ export function openThreadLink(port: MessagePort): WorkerLink {
   return {
     tasksPath,
     tellsMemory,
-    gate: new LineGate(gate),
+    gate: new BatchGate(gate),
     results: new SharedResults(results),
     tell(message) {
       if (message.kind === 'Printed') backlog.add(message.text);

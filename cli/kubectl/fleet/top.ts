@@ -30,7 +30,7 @@ const mostRuns = 500;
 export async function showTop(call: Call, pauseMs = usualPauseMs): Promise<number> {
   const { terminal, signal } = call;
   if (!terminal.isLive) {
-    terminal.out(`${(await lines(call, Number.POSITIVE_INFINITY)).join('\n')}\n`);
+    terminal.out(`${(await renderScreen(call, Number.POSITIVE_INFINITY)).join('\n')}\n`);
     return outcomes.Succeeded;
   }
   const area = new LiveArea({ write: (text) => terminal.out(text), columns: () => terminal.size().columns });
@@ -40,7 +40,7 @@ export async function showTop(call: Call, pauseMs = usualPauseMs): Promise<numbe
       const beganMs = performance.now();
       try {
         // Reserves one row for the cursor, and one for the warning about stale data.
-        seen = await lines(call, terminal.size().rows - 2);
+        seen = await renderScreen(call, terminal.size().rows - 2);
         area.draw(seen);
       } catch (error) {
         area.draw([...seen, ...staleNote(call, error)]);
@@ -64,7 +64,7 @@ function staleNote({ signal }: Call, error: unknown): readonly string[] {
   return [`not up to date: ${failureText(error) ?? ''}`];
 }
 
-async function lines(call: Call, most: number): Promise<readonly string[]> {
+async function renderScreen(call: Call, most: number): Promise<readonly string[]> {
   const [{ runs, hasMore }, queues, pools] = await Promise.all([
     listRuns(call, { most: mostRuns, fieldSelector: 'ended=false' }),
     listAll<TaskQueue & KubeObject>(call, kinds.queue),

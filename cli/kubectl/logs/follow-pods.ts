@@ -1,7 +1,7 @@
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { Cluster } from '../cluster.ts';
 import { podLines, workerPods, type LogScope } from './pod-logs.ts';
-import type { TaskLine } from './task-lines.ts';
+import type { TaskLogLine } from './task-lines.ts';
 
 /**
  * Streams the logs of all worker pods for `kubectl arpeggio logs -f`, including pods that start later. Servers and
@@ -11,12 +11,12 @@ import type { TaskLine } from './task-lines.ts';
 export class PodFollower {
   readonly #cluster: Cluster;
   readonly #scope: LogScope;
-  readonly #hear: (line: TaskLine) => void;
+  readonly #hear: (line: TaskLogLine) => void;
   readonly #open = new Map<string, Promise<void>>();
   readonly #lastAt = new Map<string, string>();
   #failure: unknown;
 
-  constructor(cluster: Cluster, scope: LogScope, hear: (line: TaskLine) => void) {
+  constructor(cluster: Cluster, scope: LogScope, hear: (line: TaskLogLine) => void) {
     this.#cluster = cluster;
     this.#scope = scope;
     this.#hear = hear;

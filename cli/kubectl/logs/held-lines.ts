@@ -1,18 +1,18 @@
-import type { TaskLine } from './task-lines.ts';
+import type { TaskLogLine } from './task-lines.ts';
 
 /**
  * Buffers log lines for `kubectl arpeggio logs --failed -f`. A task writes its lines before it is known to fail, so
  * they are printed only once `release` names the task.
  */
-export class HeldLines {
-  readonly #show: (line: TaskLine) => void;
+export class LogBuffer {
+  readonly #show: (line: TaskLogLine) => void;
   readonly #most: number;
   readonly #released = new Set<string>();
-  #held: TaskLine[] = [];
+  #held: TaskLogLine[] = [];
   #hasDropped = false;
 
   /** A run may last for days, so only the last `most` lines are guaranteed to be kept. */
-  constructor(show: (line: TaskLine) => void, most = 100_000) {
+  constructor(show: (line: TaskLogLine) => void, most = 100_000) {
     this.#show = show;
     this.#most = most;
   }
@@ -21,7 +21,7 @@ export class HeldLines {
     return this.#hasDropped;
   }
 
-  hear(line: TaskLine): void {
+  hear(line: TaskLogLine): void {
     if (line.taskId === undefined || this.#released.has(line.taskId)) this.#show(line);
     else this.#held.push(line);
     if (this.#held.length < 2 * this.#most) return;

@@ -7,12 +7,12 @@ import { addsToPodLog, keptLogHeading } from '#core/logs/log-words.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import { collectionPath } from '#io/kube/resource.ts';
-import { logLine } from '../../show/log-line.ts';
+import { formatLogLine } from '../../show/log-line.ts';
 import type { Call } from '../call.ts';
 import { failureText } from '../failure-text.ts';
 import { dataResources } from '../runs/read-run.ts';
 import type { LogChoice } from './log-choice.ts';
-import { stepOf, type TaskLine } from './task-lines.ts';
+import { stepOf, type TaskLogLine } from './task-lines.ts';
 
 export interface FoundLogs {
   /** Oldest first. */
@@ -28,7 +28,7 @@ const mostIds = 50;
 export class HeardTasks {
   readonly #heard = new Set<string>();
 
-  hear({ pod, taskId }: TaskLine): void {
+  hear({ pod, taskId }: TaskLogLine): void {
     this.#heard.add(`${pod} ${taskId ?? ''}`);
   }
 
@@ -85,7 +85,7 @@ export function printKeptLog({ terminal }: Call, log: TaskLogFields, path?: stri
   terminal.out(`${terminal.style('bold', `${plainLine(keptLogHeading(log))}:`)}\n`);
   const origin = { task: log.task, ...(path === undefined ? {} : { path }) };
   for (const message of log.text.trimEnd().split('\n'))
-    terminal.out(`${logLine({ level: 'info', message, fields: {}, ...origin }, terminal)}\n`);
+    terminal.out(`${formatLogLine({ level: 'info', message, fields: {}, ...origin }, terminal)}\n`);
 }
 
 export function troubleText(trouble: KubeError): string {

@@ -2,7 +2,7 @@
 // pods.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { logLine } from '../../show/log-line.ts';
+import { formatLogLine } from '../../show/log-line.ts';
 import { isSet, type Call } from '../call.ts';
 import { findWorkflow } from '../objects.ts';
 import { outcomes } from '../outcome.ts';
@@ -10,11 +10,11 @@ import { followRun } from '../runs/follow-run.ts';
 import { endOf } from '../runs/watch-run.ts';
 import { tellAbsent } from './absent-logs.ts';
 import { PodFollower } from './follow-pods.ts';
-import { HeldLines } from './held-lines.ts';
+import { LogBuffer } from './held-lines.ts';
 import { HeardTasks, keptLogsOf, printKeptLog } from './kept-logs.ts';
 import { choiceOf, type LogChoice } from './log-choice.ts';
 import { readLogs, workerPods, type LogScope } from './pod-logs.ts';
-import type { TaskLine, WantedTasks } from './task-lines.ts';
+import type { TaskLogLine, WantedTasks } from './task-lines.ts';
 
 export async function showLogs(call: Call): Promise<number> {
   const [name = '@latest', step] = call.words;
@@ -38,11 +38,11 @@ export async function followLogs(call: Call, workflow: Workflow): Promise<number
 }
 
 /** How long to keep reading after the run has ended, because the lines of its last tasks may arrive late. */
-const lastLinesMs = 2_000;
+const trailingLinesWaitMs = 2_000;
 
 async function follow(call: Call, workflow: Workflow, choice: LogChoice): Promise<number> {
   const heard = new HeardTasks();
-  const hear = (line: TaskLine): void => print(call, choice, line, heard);
+  const hear = (line: TaskLogLine): void => print(call, choice, line, heard);
   const last = await listen(call, workflow, { wanted: choice.wanted, hear });
   const kept = call.signal.aborted ? [] : (await keptLogsOf(call, workflow.metadata.namespace, choice)).logs;
   for (const log of kept.filter((each) => heard.lacks(each))) printKeptLog(call, log, choice.pathOf(log.taskId));
@@ -53,7 +53,7 @@ async function follow(call: Call, workflow: Workflow, choice: LogChoice): Promis
 async function followFailed(call: Call, workflow: Workflow, first: LogChoice): Promise<number> {
   let [choice, known] = [first, failuresOf(workflow)];
   const heard = new HeardTasks();
-  const held = new HeldLines((line) => print(call, choice, line, heard));
+  const held = new LogBuffer((line) => print(call, choice, line, heard));
   held.release(first.wanted.ids ?? []);
   const see = async (seen: Workflow): Promise<void> => {
     if (failuresOf(seen) === known) return;
@@ -86,7 +86,7 @@ function warnOfPart({ terminal }: Call, { isPartial }: LogChoice): void {
 
 interface Listener {
   readonly wanted: WantedTasks;
-  readonly hear: (line: TaskLine) => void;
+  readonly hear: (line: TaskLogLine) => void;
   /** Called with each new state of the run. */
   readonly see?: (workflow: Workflow) => Promise<void>;
 }
@@ -104,7 +104,7 @@ async function listen(call: Call, workflow: Workflow, { wanted, hear, see }: Lis
       await follower.look();
       await see?.(seen);
     }
-    await pause(lastLinesMs, undefined, { signal }).catch(() => undefined);
+    await pause(trailingLinesWaitMs, undefined, { signal }).catch(() => undefined);
   } finally {
     leaving.abort();
     await follower.closed();
@@ -121,9 +121,9 @@ function scopeOf(
   return { namespace: metadata.namespace, since, wanted, isFollowing, signal };
 }
 
-function print({ terminal }: Call, { pathOf }: LogChoice, line: TaskLine, heard: HeardTasks): void {
+function print({ terminal }: Call, { pathOf }: LogChoice, line: TaskLogLine, heard: HeardTasks): void {
   const { entry, taskId } = line;
   heard.hear(line);
   const path = taskId === undefined ? undefined : pathOf(taskId);
-  terminal.out(`${logLine(path === undefined ? entry : { ...entry, path }, terminal)}\n`);
+  terminal.out(`${formatLogLine(path === undefined ? entry : { ...entry, path }, terminal)}\n`);
 }

@@ -6,7 +6,7 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import type { Cluster } from '../cluster.ts';
-import { TaskLines, type TaskLine, type WantedTasks } from './task-lines.ts';
+import { TaskLogParser, type TaskLogLine, type WantedTasks } from './task-lines.ts';
 
 /** Every pod of a WorkerPool has this label. */
 const poolLabel = 'arpeggio.dev/pool';
@@ -55,11 +55,11 @@ const atOnce = 16;
  * Returns the selected lines of all pods, sorted by time. Also reads the previous log of a restarted container, because
  * a task that kills its worker has its last lines there.
  */
-export async function readLogs(cluster: Cluster, pods: readonly WorkerPod[], scope: LogScope): Promise<TaskLine[]> {
+export async function readLogs(cluster: Cluster, pods: readonly WorkerPod[], scope: LogScope): Promise<TaskLogLine[]> {
   const left = pods.flatMap(({ name, hasRestarted }) =>
     (hasRestarted ? [true, false] : [false]).map((isPrevious) => ({ name, isPrevious })),
   );
-  const lines: TaskLine[] = [];
+  const lines: TaskLogLine[] = [];
   const read = async (): Promise<void> => {
     for (let next = left.shift(); next !== undefined; next = left.shift())
       for await (const line of podLines(cluster, next.name, { ...scope, isPrevious: next.isPrevious }))
@@ -70,9 +70,9 @@ export async function readLogs(cluster: Cluster, pods: readonly WorkerPod[], sco
 }
 
 /** Yields the selected lines of one pod in order. A pod that is deleted or has not started yields none. */
-export async function* podLines({ client }: Cluster, pod: string, scope: LogScope): AsyncGenerator<TaskLine> {
+export async function* podLines({ client }: Cluster, pod: string, scope: LogScope): AsyncGenerator<TaskLogLine> {
   const { namespace, wanted, signal, readUpTo } = scope;
-  const lines = new TaskLines(pod, wanted);
+  const lines = new TaskLogParser(pod, wanted);
   const path = objectPath(resources.pods, { namespace, name: pod }, 'log');
   try {
     for await (const line of client.watch({ path, query: queryOf(scope), accept: '*/*', signal })) {

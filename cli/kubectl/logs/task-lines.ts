@@ -19,7 +19,7 @@ export interface WantedTasks {
 }
 
 /** One log line of a worker, with its timestamp. */
-export interface TaskLine {
+export interface TaskLogLine {
   /** RFC 3339, as written by the Kubernetes node. */
   readonly at: string;
   readonly pod: string;
@@ -43,7 +43,7 @@ const levels = ['debug', 'info', 'warn', 'error'] as const;
  * Node workers log JSON with the id of the task. Celery logs text that contains the id, followed by continuation lines
  * such as a traceback.
  */
-export class TaskLines {
+export class TaskLogParser {
   readonly #pod: string;
   readonly #wanted: WantedTasks;
   readonly #anyId: RegExp;
@@ -60,7 +60,7 @@ export class TaskLines {
   /**
    * Parses a line that begins with a timestamp, as with `timestamps=true`. Returns undefined if the filter excludes it.
    */
-  read(line: string): TaskLine | undefined {
+  read(line: string): TaskLogLine | undefined {
     const space = line.indexOf(' ');
     const [at, text] = space === -1 ? ['', line] : [line.slice(0, space), line.slice(space + 1)];
     const continues = !beginsMessage(text);

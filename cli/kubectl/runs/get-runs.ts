@@ -24,9 +24,9 @@ export async function getRuns(call: Call): Promise<number> {
   const objects = workflows as readonly (Workflow & KubeObject)[];
   if (printObjects(call, resources.workflows, { objects, isOne: objects.length === 1 })) return outcomes.Succeeded;
   const { style, isLive } = call.terminal;
-  const mostLines = isLive && formatOf(call) !== 'wide' ? call.terminal.size().rows - 2 : Number.POSITIVE_INFINITY;
+  const maxLines = isLive && formatOf(call) !== 'wide' ? call.terminal.size().rows - 2 : Number.POSITIVE_INFINITY;
   for (const [at, workflow] of workflows.entries()) {
-    const lines = runView(await factsOf(call, workflow), { style, mostLines, nowMs: Date.now() });
+    const lines = runView(await factsOf(call, workflow), { style, maxLines, nowMs: Date.now() });
     call.terminal.out(`${at === 0 ? '' : '\n'}${lines.join('\n')}\n`);
   }
   return outcomes.Succeeded;

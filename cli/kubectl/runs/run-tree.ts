@@ -13,15 +13,15 @@ import { skipCauses } from './skip-causes.ts';
 export interface TreeLook {
   readonly style: Terminal['style'];
   /** Maximum number of lines. Wide groups are collapsed until the tree fits. */
-  readonly mostLines: number;
+  readonly maxLines: number;
 }
 
 const widestLabel = 56;
 const urgency: Readonly<Record<string, number>> = { Failed: 4, Lost: 4, Running: 3, Retrying: 3, Queued: 2, Held: 1 };
 
 /** Returns the lines of the tree. */
-export function runTree(graph: GraphElement, seen: SeenElements, { style, mostLines }: TreeLook): readonly string[] {
-  const rows = fittingRows(graph, mostLines, ({ path }) => urgency[seen.get(path)?.state ?? ''] ?? 0);
+export function runTree(graph: GraphElement, seen: SeenElements, { style, maxLines }: TreeLook): readonly string[] {
+  const rows = fittingRows(graph, maxLines, ({ path }) => urgency[seen.get(path)?.state ?? ''] ?? 0);
   const labels = rows.map(labelOf);
   const width = Math.min(widestLabel, Math.max(...labels.map(({ length }) => length)));
   const [slow, causes] = [slowest(graph, seen), skipCauses(graph, seen)];

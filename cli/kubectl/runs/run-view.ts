@@ -26,14 +26,14 @@ export interface RunFacts {
 
 export interface ViewLook {
   readonly style: Terminal['style'];
-  readonly mostLines: number;
+  readonly maxLines: number;
   readonly nowMs: number;
 }
 
 /** Returns the lines to print. The tree is omitted if the spec is invalid. */
 export function runView(
   { workflow, tasks, around, destination = { options: {} } }: RunFacts,
-  { style, mostLines, nowMs }: ViewLook,
+  { style, maxLines, nowMs }: ViewLook,
 ): readonly string[] {
   const { metadata, status = {} } = workflow;
   const state = status.state ?? 'Pending';
@@ -44,7 +44,7 @@ export function runView(
   if (!spec.ok) return [head, ...why];
   const graph = graphOf(spec.value);
   const seen = elementStates({ graph, status, tasks, nowMs });
-  return [head, ...runTree(graph, seen, { style, mostLines: mostLines - why.length - 1 }), ...why];
+  return [head, ...runTree(graph, seen, { style, maxLines: maxLines - why.length - 1 }), ...why];
 }
 
 /** Formats `Why: …` and `Try: …` on separate lines, so that scripts and users find them easily. */

@@ -40,7 +40,7 @@ async function watchLive(call: Call, workflow: Workflow): Promise<number> {
         facts = await factsOf(call, seen);
         readAtMs = Date.now();
       }
-      const look = { style: terminal.style, mostLines: terminal.size().rows - 1, nowMs: Date.now() };
+      const look = { style: terminal.style, maxLines: terminal.size().rows - 1, nowMs: Date.now() };
       area.draw(runView(facts, look));
     }
   } finally {

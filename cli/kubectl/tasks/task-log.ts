@@ -5,16 +5,16 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { stepSelector } from '#core/logs/id-ranges.ts';
 import { lackOfLog } from '#core/logs/log-words.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import { logLine } from '../../show/log-line.ts';
+import { formatLogLine } from '../../show/log-line.ts';
 import type { Call } from '../call.ts';
 import { failureText } from '../failure-text.ts';
 import { HeardTasks, printKeptLog, readKeptLogs, troubleText } from '../logs/kept-logs.ts';
 import { logAddresses } from '../logs/log-address.ts';
 import { readLogs, workerPods } from '../logs/pod-logs.ts';
-import type { TaskLine } from '../logs/task-lines.ts';
+import type { TaskLogLine } from '../logs/task-lines.ts';
 
 interface PodLog {
-  readonly lines: readonly TaskLine[];
+  readonly lines: readonly TaskLogLine[];
   /** The reason to print if there are no lines. */
   readonly lack: string;
 }
@@ -35,7 +35,7 @@ export async function printTaskLog(call: Call, attempt: TaskAttempt): Promise<vo
     terminal.out('\n');
     printKeptLog(call, log);
   }
-  if (lines.length > 0) terminal.out(`\nLog:\n${lines.map(({ entry }) => `${logLine(entry, terminal)}\n`).join('')}`);
+  if (lines.length > 0) terminal.out(`\nLog:\n${lines.map(({ entry }) => `${formatLogLine(entry, terminal)}\n`).join('')}`);
   else if (pod !== undefined && !logs.some((log) => log.pod === pod))
     terminal.err(`${lack}; ${trouble ? troubleText(trouble) : lackOfLog(logs.length)}\n`);
   const address = addressOf({ namespace, workflow, pool, pod, taskId, from, to });

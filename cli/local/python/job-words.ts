@@ -33,7 +33,7 @@ function wayOut(how: string, frames: string): string {
 /**
  * Returns a log line for the end of a task, if there is something to report that the Workflow's progress does not show.
  */
-export function endLine(end: JobEnd): Pick<LogEntry, 'level' | 'message'> | undefined {
+export function logLineForJobEnd(end: JobEnd): Pick<LogEntry, 'level' | 'message'> | undefined {
   const { state, isOfWorkflow } = end;
   const error = end.error ?? '';
   const [, how] = lost.exec(error) ?? [];

@@ -6,7 +6,7 @@ import type { LocalCost } from '../local-cost.ts';
 import type { LocalEngine } from '../local-engine.ts';
 import type { LocalQueues } from '../local-queues.ts';
 import type { RunClock } from '../run-clock.ts';
-import { endLine, lastWordsOf } from './job-words.ts';
+import { logLineForJobEnd, lastWordsOf } from './job-words.ts';
 import type { Answers, Question } from './link-server.ts';
 import type { PythonChoice } from './python-choice.ts';
 import type { JobBegin, JobEnd } from './python-job.ts';
@@ -39,7 +39,7 @@ export interface PythonTasksOptions {
   readonly yieldTerminal: (task: JobBegin | undefined) => Promise<() => void>;
 }
 
-interface Line extends Question {
+interface LogRequest extends Question {
   readonly level: Exclude<LogEntry['level'], 'debug'>;
   readonly text: string;
 }
@@ -122,7 +122,7 @@ export class PythonTasks {
       ...storeAnswers({ ...this.#options, hasOwnTime, onSent: (id, pid) => this.#noteSent(id, pid) }),
       ...this.worker.answers,
       ...this.#processes.answers,
-      log: ({ pid, level, text }: Line) => {
+      log: ({ pid, level, text }: LogRequest) => {
         const { task, id, stepId } = this.worker.runIn(pid) ?? {};
         for (const line of text.split('\n')) log[level](task === undefined ? {} : { task, taskId: stepId ?? id }, line);
       },
@@ -143,7 +143,7 @@ export class PythonTasks {
     const { id: taskId, task, state } = end;
     cost.charge(taskId, task, ranMs);
     if (state === 'Raised' || state === 'Broken') this.#lastWords.set(taskId, lastWordsOf(end));
-    const line = endLine(end);
+    const line = logLineForJobEnd(end);
     if (line !== undefined && line.level !== 'debug') log[line.level]({ task, taskId }, line.message);
   }
 }

@@ -2,7 +2,7 @@
 // `cron` or `every` of a CronWorkflow.
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
-import { parseCronLine } from '#core/schedules/cron-line.ts';
+import { parseCronExpression } from '#core/schedules/cron-line.ts';
 import { numberOf } from '../celery-time.ts';
 import { crontabLine } from './crontab-line.ts';
 
@@ -28,7 +28,7 @@ export function beatTiming(schedule: unknown): Result<BeatTiming, string> {
 function cronTiming(printed: string): Result<BeatTiming, string> {
   const text = crontabLine(printed);
   if (!text.ok) return text;
-  const line = parseCronLine(text.value);
+  const line = parseCronExpression(text.value);
   const days = line.ok && line.value.hasTwoKindsOfDays ? ({ days: 'Both' } as const) : {};
   return ok({ timing: { cron: [text.value], ...days }, isRounded: false });
 }

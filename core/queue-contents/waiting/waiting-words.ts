@@ -35,20 +35,20 @@ export function keyCell({ line, key }: Pick<Parked, 'line' | 'key'>): string {
   return line === 'NoKey' ? '(no key)' : '(unreadable)';
 }
 
-const inLine = (parked: Parked): string =>
+const keyPositionText = (parked: Parked): string =>
   `${parked.ahead === 0 ? 'as the next' : `behind ${numberText(parked.ahead ?? 0)}`} of ${keyText(parked)}`;
 const soonest = ({ soonestSeconds = 0 }: Parked): string => `${waitText(soonestSeconds)} at the soonest`;
 
 const parkedWords: Readonly<Record<Parked['reason'], (parked: Parked) => string>> = {
-  Turn: (parked) => `for its turn, ${inLine(parked)}`,
+  Turn: (parked) => `for its turn, ${keyPositionText(parked)}`,
   MaxInFlight: (parked) =>
-    `for its key, ${inLine(parked)}: perKey.maxInFlight lets ${parked.limit ?? ''} run at once, and workers have ${parked.running ?? 0}`,
+    `for its key, ${keyPositionText(parked)}: perKey.maxInFlight lets ${parked.limit ?? ''} run at once, and workers have ${parked.running ?? 0}`,
   RateLimit: (parked) =>
-    `for its key, ${inLine(parked)}: perKey.rateLimit lets ${parked.limit ?? 'few'} begin, this one in ${soonest(parked)}`,
+    `for its key, ${keyPositionText(parked)}: perKey.rateLimit lets ${parked.limit ?? 'few'} begin, this one in ${soonest(parked)}`,
   Debounce: (parked) => `for its debounce, which ends in ${soonest(parked)}`,
   Eta: (parked) => `for its eta, which comes in ${waitText(parked.soonestSeconds ?? 0)}`,
   StrictOrder: (parked) =>
-    `for the retry of task ${parked.survivor ?? ''}, ${inLine(parked)}: perKey.strictOrder lets no task overtake it`,
+    `for the retry of task ${parked.survivor ?? ''}, ${keyPositionText(parked)}: perKey.strictOrder lets no task overtake it`,
   EqualTask: ({ survivor = '' }) => `for the end of the equal task ${survivor}`,
   Merged: ({ survivor = '' }) => `for the outcome of task ${survivor}, into which it is merged`,
   Suspended: () => 'until its Workflow is resumed',

@@ -39,7 +39,7 @@ export class RunAdmission {
   readonly #room: () => RunRoom;
   readonly #claims = new Map<string, Claim>();
   readonly #waiting = new Map<string, Map<string, Claim>>();
-  readonly #heldByLine = new Map<string, number>();
+  readonly #usedBytesByQueue = new Map<string, number>();
   #heldBytes = 0;
   #floorsBytes = 0;
 
@@ -92,7 +92,7 @@ export class RunAdmission {
   #next(): readonly [string, Claim] | undefined {
     let least: { readonly bytes: number; readonly runs: ReadonlyMap<string, Claim> } | undefined;
     for (const [line, runs] of this.#waiting) {
-      const bytes = this.#heldByLine.get(line) ?? 0;
+      const bytes = this.#usedBytesByQueue.get(line) ?? 0;
       if (least === undefined || bytes < least.bytes) least = { bytes, runs };
     }
     if (least === undefined) return undefined;
@@ -104,10 +104,10 @@ export class RunAdmission {
 
   #count(line: string, bytes: number): void {
     const { floorBytes } = this.#room();
-    const before = this.#heldByLine.get(line) ?? 0;
+    const before = this.#usedBytesByQueue.get(line) ?? 0;
     this.#heldBytes += bytes;
     this.#floorsBytes += Math.min(before + bytes, floorBytes) - Math.min(before, floorBytes);
-    if (before + bytes > 0) this.#heldByLine.set(line, before + bytes);
-    else this.#heldByLine.delete(line);
+    if (before + bytes > 0) this.#usedBytesByQueue.set(line, before + bytes);
+    else this.#usedBytesByQueue.delete(line);
   }
 }

@@ -46,7 +46,7 @@ export function roomOf(facts: WindowFacts): number {
 }
 
 /** The current load of a keyed queue (one with `perKey` or `unique`). */
-export interface LinesFacts {
+export interface KeyedQueueLoad {
   /**
    * True with `perKey`. Keys are known only in the per-key queues, so a task joins the round-robin only once it is
    * sent.
@@ -74,7 +74,7 @@ const mostUnsorted = 500;
  * Returns how many more messages all runs together may publish to a keyed queue. `waitingUpperBound` excludes the
  * messages that wait for their key, so these do not count towards the normal backpressure limit.
  */
-export function roomInLines(facts: WindowFacts, { takesTurns, isFull, unsorted }: LinesFacts): number {
+export function keyedPublishCapacityOf(facts: WindowFacts, { takesTurns, isFull, unsorted }: KeyedQueueLoad): number {
   if (isFull) return 0;
   const room = Math.max(roomOf(facts), takesTurns ? Math.min(mostUnsorted, facts.inFlight - unsorted) - unsorted : 0);
   return Math.min(room, mostParked + (facts.slots ?? 0) - facts.inFlight);

@@ -5,7 +5,7 @@ import type { Tone } from '../text/state-signs.ts';
 import { gapsOf, pathsOf, SIZE, stretchesOf, ticksOf, xOf, type Moment, type Span } from './chart-model.ts';
 import type { Scale } from './scales.ts';
 
-export interface Line {
+export interface Series {
   readonly title: string;
   readonly tone: Tone;
   /** The data points, oldest first. */
@@ -16,7 +16,7 @@ export interface Line {
 
 interface ChartProps {
   readonly title: string;
-  readonly lines: readonly Line[];
+  readonly lines: readonly Series[];
   readonly span: Span;
   readonly scale: Scale;
   /** Times to mark with a vertical line, such as releases. */
@@ -68,7 +68,7 @@ function peakOf(moments: readonly Moment[]): number | undefined {
   return moments.length === 0 ? undefined : Math.max(...moments.map(({ value = 0 }) => value));
 }
 
-function valueAt({ moments }: Line, chosenMs: number): number | undefined {
+function valueAt({ moments }: Series, chosenMs: number): number | undefined {
   return moments.find(({ atMs }) => atMs === chosenMs)?.value;
 }
 

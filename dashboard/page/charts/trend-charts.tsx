@@ -9,7 +9,7 @@ import { useMinute } from '../connection/use-now.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { Loading } from '../parts/notice.tsx';
-import { Chart, type Line } from './chart.tsx';
+import { Chart, type Series } from './chart.tsx';
 import { countScale, rateScale, secondsScale, type Scale } from './scales.ts';
 
 type Point = QueuePoint & PoolPoint;
@@ -17,7 +17,7 @@ type Point = QueuePoint & PoolPoint;
 interface TrendChart {
   readonly title: string;
   readonly scale: Scale;
-  readonly lines: readonly (Omit<Line, 'moments'> & { readonly measure: Exclude<keyof Point, 'at'> })[];
+  readonly lines: readonly (Omit<Series, 'moments'> & { readonly measure: Exclude<keyof Point, 'at'> })[];
 }
 
 const charts: Readonly<Record<'queue' | 'pool', readonly TrendChart[]>> = {

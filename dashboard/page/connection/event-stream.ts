@@ -7,10 +7,10 @@ export class EventStreamReader {
   take(text: string): readonly string[] {
     const lines = (this.#rest + text).split(/\r\n|\n|\r(?!$)/);
     this.#rest = lines.pop() ?? '';
-    return lines.flatMap((line) => this.#line(line));
+    return lines.flatMap((line) => this.#parseLine(line));
   }
 
-  #line(line: string): readonly string[] {
+  #parseLine(line: string): readonly string[] {
     if (line === '') {
       if (this.#data.length === 0) return [];
       const event = this.#data.join('\n');

@@ -7,7 +7,7 @@ import { useRemote } from '../connection/use-remote.ts';
 import { Ago } from '../parts/ago.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
 import { Numbers } from '../parts/numbers.tsx';
-import { AttemptLines } from '../tasks/attempt-lines.tsx';
+import { AttemptList } from '../tasks/attempt-lines.tsx';
 import type { TaskFailure } from '../tasks/task-lists.ts';
 import { Traceback } from '../tasks/traceback.tsx';
 import { countWords } from '../text/counts.ts';
@@ -72,7 +72,7 @@ function Failure({ failure, reload }: { readonly failure: TaskFailure; readonly 
         <h2>The latest</h2>
         <a href={addressOf('tasks', {}, { task, q: errorType })}>All that are kept</a>
       </div>
-      <AttemptLines namespace={namespace} lines={examples} />
+      <AttemptList namespace={namespace} lines={examples} />
     </section>
   );
 }

@@ -9,7 +9,7 @@ import { useMinute } from '../connection/use-now.ts';
 import { Ago } from '../parts/ago.tsx';
 import { Loading, Notice } from '../parts/notice.tsx';
 import { StateMark } from '../parts/state-mark.tsx';
-import { WhyLines } from '../parts/why-lines.tsx';
+import { Diagnosis } from '../parts/why-lines.tsx';
 import { attentionOf, type Attention } from '../rows/attention.ts';
 import { filterWorkflows, standings, standingWords } from '../rows/workflow-filter.ts';
 import { TaskOverview } from '../tasks/task-overview.tsx';
@@ -104,7 +104,7 @@ function Trouble({ state, kind, name, namespace, why, href, since, sufferers }: 
             {kind} in {namespace}
           </span>
         </p>
-        <WhyLines why={why} />
+        <Diagnosis why={why} />
         {sufferers.length === 0 ? null : (
           <p>
             Also affects:{' '}

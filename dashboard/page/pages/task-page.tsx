@@ -11,7 +11,7 @@ import { Facts } from '../parts/facts.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
 import { Numbers } from '../parts/numbers.tsx';
 import { StateWord } from '../parts/state-mark.tsx';
-import { AttemptLines } from '../tasks/attempt-lines.tsx';
+import { AttemptList } from '../tasks/attempt-lines.tsx';
 import { Lacks } from '../tasks/list-state.tsx';
 import { RunningTask } from '../tasks/running-task.tsx';
 import { useTaskList, type TaskAttempt } from '../tasks/task-lists.ts';
@@ -125,7 +125,7 @@ function OtherAttempts({ attempt: { metadata, taskId, state } }: { readonly atte
   return (
     <>
       <h2>Its other attempts</h2>
-      <AttemptLines
+      <AttemptList
         namespace={metadata.namespace}
         lines={others.map((other) => ({ ...other, attempt: other.metadata.name }))}
       />

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { Why } from '#core/why/why.ts';
 import { StateWord } from './state-mark.tsx';
-import { WhyLines } from './why-lines.tsx';
+import { Diagnosis } from './why-lines.tsx';
 
 interface ObjectHeadProps {
   /** The title of the list page that the breadcrumb links to. */
@@ -34,7 +34,7 @@ export function ObjectHead({ list, listHref, namespace, name, state, why, childr
       </p>
       {why === undefined ? null : (
         <div className="why why-held">
-          <WhyLines why={why} />
+          <Diagnosis why={why} />
         </div>
       )}
     </header>

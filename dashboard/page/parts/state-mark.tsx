@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { signOf, type Shape } from '../text/state-signs.ts';
 
-const line = {
+const strokeStyle = {
   fill: 'none',
   stroke: 'currentColor',
   strokeWidth: 1.8,
@@ -11,24 +11,24 @@ const line = {
 } as const;
 
 const drawings: Readonly<Record<Shape, ReactNode>> = {
-  check: <path d="M3.5 8.5l3 3 6-7" {...line} />,
-  cross: <path d="M4 4l8 8M12 4l-8 8" {...line} strokeWidth={2.2} />,
-  ring: <circle cx="8" cy="8" r="4.6" {...line} />,
+  check: <path d="M3.5 8.5l3 3 6-7" {...strokeStyle} />,
+  cross: <path d="M4 4l8 8M12 4l-8 8" {...strokeStyle} strokeWidth={2.2} />,
+  ring: <circle cx="8" cy="8" r="4.6" {...strokeStyle} />,
   disc: <circle cx="8" cy="8" r="5" fill="currentColor" />,
-  square: <rect x="3.8" y="3.8" width="8.4" height="8.4" rx="1.6" {...line} />,
-  dash: <path d="M4 8h8" {...line} />,
+  square: <rect x="3.8" y="3.8" width="8.4" height="8.4" rx="1.6" {...strokeStyle} />,
+  dash: <path d="M4 8h8" {...strokeStyle} />,
   clock: (
     <>
-      <circle cx="8" cy="8" r="5.6" {...line} />
-      <path d="M8 5v3.2l2 1.3" {...line} />
+      <circle cx="8" cy="8" r="5.6" {...strokeStyle} />
+      <path d="M8 5v3.2l2 1.3" {...strokeStyle} />
     </>
   ),
-  pause: <path d="M5.6 4v8M10.4 4v8" {...line} strokeWidth={2.4} />,
-  turn: <path d="M12.6 8a4.6 4.6 0 1 1-1.5-3.4M12.8 2.6v2.8H10" {...line} />,
+  pause: <path d="M5.6 4v8M10.4 4v8" {...strokeStyle} strokeWidth={2.4} />,
+  turn: <path d="M12.6 8a4.6 4.6 0 1 1-1.5-3.4M12.8 2.6v2.8H10" {...strokeStyle} />,
   alert: (
     <>
-      <path d="M8 2.4l6 10.8H2z" {...line} />
-      <path d="M8 6.6v3M8 11.4v.1" {...line} />
+      <path d="M8 2.4l6 10.8H2z" {...strokeStyle} />
+      <path d="M8 6.6v3M8 11.4v.1" {...strokeStyle} />
     </>
   ),
 };

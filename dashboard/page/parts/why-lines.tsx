@@ -4,7 +4,7 @@ import type { Why } from '#core/why/why.ts';
 import { CopyCommand } from './copy-command.tsx';
 
 /** Shows why a run, queue or pool is blocked: a sentence for each cause, and a command that helps to fix it. */
-export function WhyLines({ why }: { readonly why: Why }) {
+export function Diagnosis({ why }: { readonly why: Why }) {
   return partsOf(why).map(({ sentence, command }, at) => (
     <Fragment key={sentence}>
       <p>{at === 0 ? sentence : `Also: ${sentence}`}</p>

@@ -4,14 +4,14 @@ import { addressOf } from '../address/routes.ts';
 import { Ago } from '../parts/ago.tsx';
 import { StateWord } from '../parts/state-mark.tsx';
 
-interface Line extends Pick<TaskAttemptFields, 'taskId' | 'error' | 'pod' | 'startTime' | 'endTime'> {
+interface AttemptListItem extends Pick<TaskAttemptFields, 'taskId' | 'error' | 'pod' | 'startTime' | 'endTime'> {
   /** The name of the TaskAttempt. */
   readonly attempt: string;
   readonly state: string;
 }
 
 /** Shows the time, state, error and pod of each attempt, with a link to its page. */
-export function AttemptLines({ namespace, lines }: { readonly namespace: string; readonly lines: readonly Line[] }) {
+export function AttemptList({ namespace, lines }: { readonly namespace: string; readonly lines: readonly AttemptListItem[] }) {
   return (
     <ol className="lines">
       {lines.map(({ attempt, taskId, state, error, pod, startTime, endTime }) => (

@@ -36,14 +36,14 @@ const MOST_WARNINGS = 3;
 /** Warnings about missing or stale data. All but the first few are collapsed. */
 export function Lacks({ warnings }: { readonly warnings: readonly string[] }) {
   if (warnings.length === 0) return null;
-  const lines = (texts: readonly string[]) => texts.map((text) => <p key={text}>{text}</p>);
+  const paragraphs = (texts: readonly string[]) => texts.map((text) => <p key={text}>{text}</p>);
   return (
     <div className="lacks" role="note">
-      {lines(warnings.slice(0, MOST_WARNINGS))}
+      {paragraphs(warnings.slice(0, MOST_WARNINGS))}
       {warnings.length > MOST_WARNINGS ? (
         <details>
           <summary>{warnings.length - MOST_WARNINGS} more</summary>
-          {lines(warnings.slice(MOST_WARNINGS))}
+          {paragraphs(warnings.slice(MOST_WARNINGS))}
         </details>
       ) : null}
     </div>

@@ -1,6 +1,6 @@
 // The charts on the statistics page of one task name: running time, waiting time and number of attempts over time.
 import type { TaskFigures } from '#core/resources/queue-contents/task-summary.ts';
-import { Chart, type Line } from '../charts/chart.tsx';
+import { Chart, type Series } from '../charts/chart.tsx';
 import { countScale, secondsScale } from '../charts/scales.ts';
 import { useMinute } from '../connection/use-now.ts';
 import { countsOf, momentsOf, spanOf } from './summary-series.ts';
@@ -12,7 +12,7 @@ export function SummaryCharts({ summary }: { readonly summary: TaskSummary }) {
   const releases = summary.releases.map(({ firstSeenTime }) => Date.parse(firstSeenTime)).toSorted((a, b) => a - b);
   const marks = releases.slice(1).filter((atMs) => atMs > span.fromMs);
   const counts = (countOf: (step: TaskFigures) => number) => countsOf(summary, span, countOf);
-  const spread = (of: 'runSeconds' | 'waitSeconds', tone: Line['tone']): readonly Line[] => [
+  const spread = (of: 'runSeconds' | 'waitSeconds', tone: Series['tone']): readonly Series[] => [
     { title: 'median', tone, moments: momentsOf(summary, (step) => step[of]?.p50) },
     { title: 'p95', tone: 'quiet', isDashed: true, moments: momentsOf(summary, (step) => step[of]?.p95) },
   ];

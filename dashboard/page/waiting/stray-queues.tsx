@@ -6,7 +6,7 @@ import { whyStray } from '#core/why/why-stray.ts';
 import { readEvery } from '../connection/every-namespace.ts';
 import { dataPath, request } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
-import { WhyLines } from '../parts/why-lines.tsx';
+import { Diagnosis } from '../parts/why-lines.tsx';
 import { useNamespacesWithQueues } from '../tasks/task-lists.ts';
 import type { Why } from '#core/why/why.ts';
 
@@ -27,7 +27,7 @@ export function StrayQueues() {
     <>
       <h2>Queues without a TaskQueue</h2>
       {notes.slice(0, MOST).map((why) => (
-        <WhyLines key={why.sentence} why={why} />
+        <Diagnosis key={why.sentence} why={why} />
       ))}
       {notes.length > MOST ? <p className="faint">{notes.length - MOST} more</p> : null}
     </>

@@ -38,7 +38,7 @@ export function Failures({ namespace, failures, count, steps = [], isBrief = fal
       {only === undefined ? (
         <div className="failure-lines">
           {cards.map((card) => (
-            <Fold key={failureKey(card.failure)} title={<Line {...card.failure} />} isOpen={false}>
+            <Fold key={failureKey(card.failure)} title={<FailureHeadline {...card.failure} />} isOpen={false}>
               <Failure {...card} />
             </Fold>
           ))}
@@ -51,7 +51,7 @@ export function Failures({ namespace, failures, count, steps = [], isBrief = fal
   );
 }
 
-function Line(failure: StepFailure) {
+function FailureHeadline(failure: StepFailure) {
   const { name, task, path, type, message } = failure;
   const title = name ?? task ?? path;
   return (

@@ -15,7 +15,7 @@ import { logCommand } from '../text/task-commands.ts';
 import { KeptLogs, LogStoreLink, readKeptLogs } from './kept-logs.tsx';
 import { noLogWords, podsServing, searchLogs, type LogSearch, type PodLog } from './log-search.ts';
 import { linesOfTask } from './own-lines.ts';
-import { logWithTask, readableLine } from './task-log.ts';
+import { logWithTask, formatLogLine } from './task-log.ts';
 
 export interface LoggedAttempt {
   readonly namespace: string;
@@ -164,7 +164,7 @@ function LogLines({ pod, log, taskId }: PodLog & { readonly taskId: string }) {
           None of the last {LOG_LINES.toLocaleString('en')} lines of {pod} names this task.
         </p>
       ) : (
-        <pre tabIndex={0}>{lines.slice(-2_000).map(readableLine).join('\n')}</pre>
+        <pre tabIndex={0}>{lines.slice(-2_000).map(formatLogLine).join('\n')}</pre>
       )}
       <label className="check">
         <input

@@ -15,18 +15,18 @@ interface MemberGraphProps {
  */
 export function MemberGraph({ members, columns, draw }: MemberGraphProps) {
   const frame = useRef<HTMLDivElement>(null);
-  const [lines, setLines] = useState('');
+  const [edges, setEdges] = useState('');
   useLayoutEffect(() => {
     const { current } = frame;
     if (current === null) return undefined;
-    const observer = new ResizeObserver(() => setLines(linesIn(current, columns)));
+    const observer = new ResizeObserver(() => setEdges(edgePathOf(current, columns)));
     for (const each of [current, ...current.querySelectorAll(ownCells)]) observer.observe(each);
     return () => observer.disconnect();
   }, [columns]);
   return (
     <div className="member-graph" ref={frame}>
       <svg aria-hidden="true">
-        <path d={lines} />
+        <path d={edges} />
       </svg>
       {columns.map((cells, at) => (
         <ul key={cells[0]?.key} aria-label={`stage ${at + 1}`}>
@@ -48,7 +48,7 @@ export function MemberGraph({ members, columns, draw }: MemberGraphProps) {
 const ownCells = ':scope > ul > li';
 
 /** The SVG path of all edges, for the current positions of the cells. */
-function linesIn(frame: HTMLElement, columns: MemberGraphProps['columns']): string {
+function edgePathOf(frame: HTMLElement, columns: MemberGraphProps['columns']): string {
   const origin = frame.getBoundingClientRect();
   const drawn = frame.querySelectorAll(ownCells);
   const cells = columns.flat();
@@ -57,7 +57,7 @@ function linesIn(frame: HTMLElement, columns: MemberGraphProps['columns']): stri
     const { left, right, top, height } = boxes.get(key) ?? origin;
     return { left: left - origin.left, right: right - origin.left, y: top + height / 2 - origin.top };
   };
-  const lines = cells.flatMap(({ key, from, isLane }) => {
+  const edges = cells.flatMap(({ key, from, isLane }) => {
     const to = sidesOf(key);
     const end = isLane ? `H${to.right}` : `H${to.left - 2}m-5 -4l5 4l-5 4`;
     return from.map(sidesOf).map(({ right, y }) => {
@@ -65,5 +65,5 @@ function linesIn(frame: HTMLElement, columns: MemberGraphProps['columns']): stri
       return `M${right} ${y}C${bend} ${y} ${bend} ${to.y} ${straight} ${to.y}${end}`;
     });
   });
-  return lines.join('');
+  return edges.join('');
 }

@@ -24,7 +24,7 @@ const levels: Readonly<Record<string, string>> = {
 const hidden: ReadonlySet<string> = new Set(['level', 'time', 'msg', 'pid', 'hostname', 'taskId', 'task', 'key']);
 
 /** Formats a JSON line from an Arpeggio worker as plain text. Other lines are returned unchanged. */
-export function readableLine(line: string): string {
+export function formatLogLine(line: string): string {
   if (!line.startsWith('{')) return line;
   try {
     const entry = JSON.parse(line) as Readonly<Record<string, unknown>>;

@@ -3,7 +3,7 @@ import { isHeldUp } from '#core/why/shown-cause.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
 import { useCell } from '../connection/cell.ts';
 import { lists } from '../connection/live.ts';
-import { WhyLines } from '../parts/why-lines.tsx';
+import { Diagnosis } from '../parts/why-lines.tsx';
 import { surroundingsIn } from '../rows/causes.ts';
 import { hasEnded, signOf } from '../text/state-signs.ts';
 
@@ -21,7 +21,7 @@ export function WhyBox({ workflow }: { readonly workflow: Workflow }) {
   const tone = why.cause !== undefined || isHeldUp(status) ? 'held' : signOf(state).tone;
   return (
     <div className={`why why-${tone}`}>
-      <WhyLines why={why} />
+      <Diagnosis why={why} />
     </div>
   );
 }

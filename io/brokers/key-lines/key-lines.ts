@@ -3,7 +3,7 @@
 // them.
 
 /** The state of a keyed queue's per-key queues after a maintenance pass. */
-export interface LinesReading {
+export interface KeyQueuesReading {
   /** How many messages have left the queue's Redis lists and are not in flight, including duplicates. */
   readonly parked: number;
   /** How many messages are still in the lists. */

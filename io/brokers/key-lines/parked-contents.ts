@@ -36,7 +36,7 @@ export class ParkedContents implements ParkedMessages {
   /** Returns only the number of parked messages, which needs no script. */
   size(): Promise<number> {
     const [prefix, queue] = this.#location;
-    return answered(this.#client.hlen(`${new BrokerKeys(prefix).lines(queue)}texts`));
+    return answered(this.#client.hlen(`${new BrokerKeys(prefix).keyQueues(queue)}texts`));
   }
 
   async count(): Promise<ParkedCount | undefined> {

@@ -7,22 +7,22 @@ import { BrokerKeys, MESSAGES_A_CALL } from '../broker-keys.ts';
 import { endUniqueLua, linesByIdLua, pollSurvivorLua, revokeUniqueLua, tendLinesLua } from '../lua-scripts.ts';
 import { answered } from '../redis/answered.ts';
 import type { QueueLists } from '../redis/queue-lists.ts';
-import type { LinesReading, RunningSurvivors, SurvivorEnd, SurvivorPoll } from './key-lines.ts';
+import type { KeyQueuesReading, RunningSurvivors, SurvivorEnd, SurvivorPoll } from './key-lines.ts';
 
 const [tend, byId, endUnique] = [redisScript(tendLinesLua), redisScript(linesByIdLua), redisScript(endUniqueLua)];
 const [poll, revoke] = [redisScript(pollSurvivorLua), redisScript(revokeUniqueLua)];
 
-export interface RedisLinesOptions {
+export interface RedisKeyQueuesOptions {
   readonly client: Redis;
   readonly prefix: string;
   readonly lists: Pick<QueueLists, 'learn' | 'separators'>;
 }
 
 /** The per-key queues in one Redis (`open-lines.lua`). Methods throw `BrokerUnavailable` and nothing else. */
-export class RedisLines implements RunningSurvivors {
-  readonly #options: RedisLinesOptions;
+export class RedisKeyQueues implements RunningSurvivors {
+  readonly #options: RedisKeyQueuesOptions;
 
-  constructor(options: RedisLinesOptions) {
+  constructor(options: RedisKeyQueuesOptions) {
     this.#options = options;
   }
 
@@ -30,11 +30,11 @@ export class RedisLines implements RunningSurvivors {
    * Parks one batch of a queue's messages by key, or returns one to the lists if the key rules were removed. `withinMs`
    * is the horizon for `startable`.
    */
-  async tend(queue: string, withinMs: number): Promise<LinesReading> {
+  async tend(queue: string, withinMs: number): Promise<KeyQueuesReading> {
     const { client, prefix, lists } = this.#options;
     await lists.learn([queue]);
     const request = JSON.stringify({ prefix, queue, withinMs, endings: listEndings(lists.separators([queue])) });
-    return JSON.parse(String(await answered(tend.run(client, [], [request])))) as LinesReading;
+    return JSON.parse(String(await answered(tend.run(client, [], [request])))) as KeyQueuesReading;
   }
 
   /** Returns the ids that have a parked message. */
@@ -76,7 +76,7 @@ export class RedisLines implements RunningSurvivors {
     const { client, prefix } = this.#options;
     const found: string[] = [];
     // Most queues have no per-key queues, and need no script call.
-    if (ids.length === 0 || (await answered(client.sismember(new BrokerKeys(prefix).linedQueues, queue))) === 0)
+    if (ids.length === 0 || (await answered(client.sismember(new BrokerKeys(prefix).keyedQueues, queue))) === 0)
       return found;
     for (let at = 0; at < ids.length;) {
       const args = [prefix, queue, todo, ...ids.slice(at, at + MESSAGES_A_CALL)];

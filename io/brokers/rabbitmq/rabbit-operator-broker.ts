@@ -92,7 +92,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     takeBack: (podUid) => thenSend(books.takeBack(podUid)),
     readDepths: (wanted) => readDepths({ ...options, left, queues, parking }, wanted),
     setAside: async (queue, ids, forMs) => books.setAside?.(queue, ids, forMs),
-    tendLines: (queue) => parking.tend(queue),
+    maintainKeyQueues: (queue) => parking.tend(queue),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
     prepare: (wish) => queues.make(wish),
     readQueueFacts: management && ((names) => readQueueFacts(management, names)),
@@ -180,8 +180,8 @@ async function readDepths(ports: DepthsPorts, wanted: DepthsWanted): Promise<Bro
   // A missing queue has no count: its depth is unknown, not zero.
   const sums = [...counts].map(([queue, { waiting }]) => [queue, waiting + (read.waiting.get(queue) ?? 0)] as const);
   const listeners = new Map([...counts].map((each) => [each[0], each[1].listeners]));
-  const ofLines = { lines: parking.linesOf(read, counts), linedQueues };
-  return { ...read, ...ofLines, waiting: new Map(sums), lists: new Map(), unread: new Set(returned), full, listeners };
+  const keyQueueDepths = { lines: parking.keyQueueDepthsOf(read, counts), linedQueues };
+  return { ...read, ...keyQueueDepths, waiting: new Map(sums), lists: new Map(), unread: new Set(returned), full, listeners };
 }
 
 function outgoing(entry: OutboxEntry): readonly Outgoing[] {

@@ -16,7 +16,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { Broker, Publication, WorkerEnd } from '../broker.ts';
 import { BrokerKeys, MARKED_SECONDS, RETIRED_SECONDS } from '../broker-keys.ts';
 import type { Census } from '../census.ts';
-import { RedisLines } from '../key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '../key-lines/redis-lines.ts';
 import { messageId, messageStepId } from '../message-text.ts';
 import { answered } from './answered.ts';
 import { CeleryBooks } from './celery-books.ts';
@@ -74,7 +74,7 @@ export class RedisBroker implements Broker {
   readonly #gone: GoneWorkers;
   readonly #books: CeleryBooks;
   readonly #schedule: RedisSchedule;
-  readonly #lines: RedisLines;
+  readonly #keyQueues: RedisKeyQueues;
 
   constructor({ client, prefix, settleMs, told, lists }: RedisBrokerOptions) {
     this.#client = client;
@@ -84,7 +84,7 @@ export class RedisBroker implements Broker {
     this.#gone = new GoneWorkers(ports);
     this.#books = new CeleryBooks(ports);
     this.#schedule = new RedisSchedule({ client, prefix, lists: this.#lists });
-    this.#lines = new RedisLines({ client, prefix, lists: this.#lists });
+    this.#keyQueues = new RedisKeyQueues({ client, prefix, lists: this.#lists });
     this.#inquiry = new RedisInquiry({ client, prefix, settleMs });
   }
 
@@ -136,7 +136,7 @@ export class RedisBroker implements Broker {
     // `found` is for canvases, which are never parked.
     const unpark = async (): Promise<void> => {
       const left = [...ids].filter((id) => !withdrawn.has(id));
-      for (const id of await this.#lines.withdraw(queue, left)) withdrawn.add(id);
+      for (const id of await this.#keyQueues.withdraw(queue, left)) withdrawn.add(id);
     };
     await unpark();
     let areWhole = true;
@@ -233,7 +233,7 @@ export class RedisBroker implements Broker {
 
   async #findOutsideLists(queue: string, ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
     const missing = [...ids].filter((id) => !found.has(id));
-    for (const id of await this.#lines.find(queue, missing)) found.add(id);
+    for (const id of await this.#keyQueues.find(queue, missing)) found.add(id);
     await this.#findHeld(this.#keys.unacked, ids, found);
     await this.#findInBooks(ids, found);
     for (const id of await this.#schedule.find(ids)) found.add(id);

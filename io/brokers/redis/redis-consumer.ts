@@ -11,7 +11,7 @@ import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts
 import { BrokerKeys } from '../broker-keys.ts';
 import { byTaking, parseTag, podHead } from '../delivery-tag.ts';
 import type { RunningSurvivors, SurvivorEnd } from '../key-lines/key-lines.ts';
-import { RedisLines } from '../key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '../key-lines/redis-lines.ts';
 import { handBackLua, listTagsLua } from '../lua-scripts.ts';
 import { messagePriority } from '../message-text.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
@@ -82,7 +82,7 @@ class ConsumerOnRedis implements RedisConsumer {
   readonly #control: RedisControl;
   readonly #settlements: RedisSettlements;
   readonly #claims: RedisClaims;
-  readonly #lines: RedisLines;
+  readonly #keyQueues: RedisKeyQueues;
   /**
    * The tags of claimed messages that are neither settled nor requeued. The tag of a suspect maps to the worker death
    * in question.
@@ -105,7 +105,7 @@ class ConsumerOnRedis implements RedisConsumer {
     this.incarnation = incarnation;
     this.#lists = lists;
     this.#claims = new RedisClaims({ ...options, keys: this.#keys, lists, incarnation, parks: 'courier' in options });
-    this.#lines = new RedisLines({ ...options, lists });
+    this.#keyQueues = new RedisKeyQueues({ ...options, lists });
     this.#settlements = new RedisSettlements({ ...options, keys: this.#keys, lists });
     const schedule = new RedisSchedule({ ...options, lists, sendDue: options.courier?.sendDue });
     this.schedule = afterStoring(schedule, (tags) => {
@@ -166,11 +166,11 @@ class ConsumerOnRedis implements RedisConsumer {
   }
 
   get survivors(): RunningSurvivors {
-    return this.#lines;
+    return this.#keyQueues;
   }
 
   endSurvivor(end: SurvivorEnd): Promise<void> {
-    return this.#lines.endSurvivor(end);
+    return this.#keyQueues.endSurvivor(end);
   }
 
   /** Clears suspects that did not kill the worker. If this fails, they remain suspects for a day at most. */

@@ -23,8 +23,8 @@ export function contentsOnRedis(options: QueueListsOptions, queue: string): Queu
   const hasParked = async (): Promise<boolean> => (await parked.size()) > 0;
   const count = async (): Promise<number> => {
     // Sent together, so that few messages are parked between the two counts.
-    const [inLists, inLines] = await Promise.all([countMessages(client, await filled()), parked.size()]);
-    return inLists + inLines;
+    const [inLists, inKeyQueues] = await Promise.all([countMessages(client, await filled()), parked.size()]);
+    return inLists + inKeyQueues;
   };
   const purge = async (): Promise<void> => {
     await dropMessages(client, await filled());

@@ -5,7 +5,7 @@ import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { SOON_MS } from '#core/scaling/starting-soon.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { isOwnBook } from '../celery-book.ts';
-import { RedisLines } from '../key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '../key-lines/redis-lines.ts';
 import type { BrokerTraits, OperatorBroker } from '../operator-broker.ts';
 import { revokesOnRedis } from '../revokes/redis-revokes.ts';
 import type { OperatorSchedule } from '../schedule.ts';
@@ -76,8 +76,8 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
     setRules: (rules) => broker.setRules(rules),
     publish: (entries) => broker.push(entries.map((entry) => pushedMessage(entry, addressOf))),
     ...depthReaders(options, lists, schedule),
-    setAside: (queue, ids, forMs) => new RedisLines({ client, prefix, lists }).setAside(queue, ids, forMs),
-    tendLines: (queue) => new RedisLines({ client, prefix, lists }).tend(queue, SOON_MS),
+    setAside: (queue, ids, forMs) => new RedisKeyQueues({ client, prefix, lists }).setAside(queue, ids, forMs),
+    maintainKeyQueues: (queue) => new RedisKeyQueues({ client, prefix, lists }).tend(queue, SOON_MS),
     hearShutdowns: ({ left, missed, refused = () => undefined }) =>
       hearShutdownNotices({ openSubscriber, db, prefix, left, missed, refused }),
     hasLease: async (incarnation) => (await answered(client.exists(keys.lease(incarnation)))) === 1,
@@ -107,7 +107,7 @@ function depthReaders(
   const holdings = new CeleryHoldings(client, keys);
   const waitingKeys = (queue: string, separators?: ReadonlySet<string>): readonly string[] => [
     ...lists.listsOf(queue, separators),
-    `${keys.lines(queue)}texts`,
+    `${keys.keyQueues(queue)}texts`,
   ];
   let bookKeys: readonly string[] = [];
   return {

@@ -5,7 +5,7 @@ import type { Redis } from 'ioredis';
 import { revokedIds, revokedStamps, type ControlRequest } from '#core/celery/control-message.ts';
 import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { RedisLines, type RedisLinesOptions } from '../key-lines/redis-lines.ts';
+import { RedisKeyQueues, type RedisKeyQueuesOptions } from '../key-lines/redis-lines.ts';
 import { expireRevokesLua } from '../lua-scripts.ts';
 import { answered } from '../redis/answered.ts';
 import type { RedisSchedule } from '../redis/redis-schedule.ts';
@@ -15,17 +15,17 @@ const expire = redisScript(expireRevokesLua);
 
 export function revokesOnRedis(
   schedule: RedisSchedule,
-  options: RedisLinesOptions,
+  options: RedisKeyQueuesOptions,
 ): Pick<OperatorSchedule, 'storeRevoke' | 'expireRevokes'> {
   const { client, prefix } = options;
-  const lines = new RedisLines(options);
+  const keyQueues = new RedisKeyQueues(options);
   return {
     storeRevoke: async (request: ControlRequest) => {
       const stamps = revokedStamps(request);
       if (stamps !== undefined) return schedule.revokeStamps(stamps);
       if (request.method !== revokeUniqueCommand) return schedule.revoke(revokedIds(request));
       // Workers get the same request, and terminate the running primary.
-      for (const id of revokedIds(request)) await schedule.revoke(await lines.revokeUnique(id));
+      for (const id of revokedIds(request)) await schedule.revoke(await keyQueues.revokeUnique(id));
     },
     expireRevokes: (activityByQueue) => expireRevokes(client, prefix, activityByQueue),
   };

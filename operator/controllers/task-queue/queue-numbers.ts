@@ -34,14 +34,14 @@ export function numbersOf({ spec }: TaskQueue, queueName: string, seen: QueueSee
     scheduled: scheduledIn(reading, queueName),
     dead: countIn(reading.dead, queueName),
     workers: flow.workers,
-    ...linesIn(reading, queueName, spec),
+    ...keyQueueCountsOf(reading, queueName, spec),
   });
   // The operator takes canvases itself and does not count them, so a canvas queue has no rates.
   const isCounted = spec.canvases === undefined && elsewhere === 0;
   return { waiting: waiting + handedOut, held, ...others, ...(isCounted ? movingOf(flow, nowMs) : {}) };
 }
 
-function linesIn({ lines }: DepthReading, queueName: string, { unique = [] }: TaskQueue['spec']): Counted {
+function keyQueueCountsOf({ lines }: DepthReading, queueName: string, { unique = [] }: TaskQueue['spec']): Counted {
   const depth = lines?.get(queueName);
   if (depth === undefined) return {};
   const { parked, startable, merged, keyed, missingKey = 0 } = depth;

@@ -99,7 +99,7 @@ export class WorkflowAdmission {
     this.#countCopy(before, -1);
     if (workflow === undefined) {
       this.#weighed.delete(key);
-      this.#leaveLine(key);
+      this.#stopWaiting(key);
       return;
     }
     const same = before?.uid === runUidOf(workflow) ? before : undefined;
@@ -107,7 +107,7 @@ export class WorkflowAdmission {
     return this.#count(key, workflow, planned ?? same?.planned);
   }
 
-  #leaveLine(key: string): undefined {
+  #stopWaiting(key: string): undefined {
     if (!this.#runs.isAdmitted(key)) this.#runs.release(key);
     return undefined;
   }
@@ -123,10 +123,10 @@ export class WorkflowAdmission {
     this.#weighed.set(key, weighed);
     this.#countCopy(weighed, 1);
     if (!isLive(workflow) || workflow.metadata.deletionTimestamp !== undefined) {
-      this.#leaveLine(key);
+      this.#stopWaiting(key);
       return;
     }
-    const claim = { line: lineOf(workflow), bytes: runBytes };
+    const claim = { line: admissionQueueOf(workflow), bytes: runBytes };
     if (workflow.status?.home !== undefined && workflow.status.finishedAt === undefined) this.#runs.hold(key, claim);
     return claim;
   }
@@ -137,7 +137,7 @@ export class WorkflowAdmission {
  * cancelled ones, which only have handlers to run, and sent canvases, which a running task may be waiting for. For the
  * same reason, child canvases do not wait behind other sent canvases.
  */
-function lineOf(workflow: Workflow): string {
+function admissionQueueOf(workflow: Workflow): string {
   const { namespace } = workflow.metadata;
   if ((workflow.spec as Partial<WorkflowSpec> | undefined)?.cancel === true) return `${namespace}/cancelled`;
   if (sentCanvasOf(workflow) === undefined) return namespace;

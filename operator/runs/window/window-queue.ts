@@ -3,9 +3,9 @@
 import {
   allowedAhead,
   allowedUnclaimed,
-  roomInLines,
+  keyedPublishCapacityOf,
   roomOf,
-  type LinesFacts,
+  type KeyedQueueLoad,
   type WindowFacts,
 } from '#core/workflow/decide/share-window.ts';
 import { AheadMessages } from './ahead-messages.ts';
@@ -56,7 +56,7 @@ export class WindowQueue {
   /** How many tasks were running at the last reading, if messages were waiting then. */
   #mostAtWork = Infinity;
   /** Present for a queue with `perKey` or `unique`. */
-  lines: LinesFacts | undefined;
+  lines: KeyedQueueLoad | undefined;
 
   /** Attempts of all runs that are due and not granted. */
   get held(): number {
@@ -159,7 +159,7 @@ export class WindowQueue {
     const dealt: Bid[] = [];
     const room = (): number => roomOf(this.#facts({ slots, nowMs })) - this.#allotted;
     const open = priorities.flatMap((priority) => this.#turns.get(priority) ?? []).filter((turns) => !turns.isEmpty);
-    if (this.lines !== undefined) return this.#dealLines(open, this.lines, { slots, nowMs });
+    if (this.lines !== undefined) return this.#allocateKeyed(open, this.lines, { slots, nowMs });
     for (const turns of open) {
       const permits = room();
       if (permits <= 0) break;
@@ -195,7 +195,7 @@ export class WindowQueue {
    * When no more messages may be parked, each run still has a usual window of its own, while workers lack tasks that can
    * begin.
    */
-  #dealLines(open: readonly TeamTurns[], lines: LinesFacts, now: Now): readonly Bid[] {
+  #allocateKeyed(open: readonly TeamTurns[], keyedFacts: KeyedQueueLoad, now: Now): readonly Bid[] {
     const [dealt, facts]: [Bid[], WindowFacts] = [[], this.#facts(now)];
     const share = (room: number, mayHave?: (part: Part) => boolean): void => {
       for (const turns of open) {
@@ -204,12 +204,12 @@ export class WindowQueue {
           dealt.push(this.#reserve(bid, permits, now.nowMs));
       }
     };
-    const known = { ...lines, unsorted: lines.unsorted + this.#grantedSince + this.#grantedBefore };
+    const known = { ...keyedFacts, unsorted: keyedFacts.unsorted + this.#grantedSince + this.#grantedBefore };
     // A wide run without keys gains nothing from round-robin by key, and would block all other tasks without a key.
-    share(roomInLines(facts, lines.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known));
+    share(keyedPublishCapacityOf(facts, keyedFacts.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known));
     const usual = (now.slots ?? 0) + allowedUnclaimed(facts);
     const hasLittle = (part: Part): boolean => heldBy(part) < usual;
-    share(Math.max(roomOf(facts), roomInLines(facts, known)), hasLittle);
+    share(Math.max(roomOf(facts), keyedPublishCapacityOf(facts, known)), hasLittle);
     return dealt;
   }
 

@@ -1,6 +1,6 @@
 // Backpressure for the tasks of Workflows: keeps only a few messages waiting in each broker queue, and holds the other
 // due tasks in the operator. That way runs share a queue fairly, and a wide map cannot block a short chain.
-import type { LinesFacts } from '#core/workflow/decide/share-window.ts';
+import type { KeyedQueueLoad } from '#core/workflow/decide/share-window.ts';
 import type { Clock } from '../ports/run-ports.ts';
 import type { Bid, Part } from './bid.ts';
 import { WindowQueue } from './window-queue.ts';
@@ -46,7 +46,7 @@ export class Window {
   readonly #runs = new Map<string, Map<string, Part>>();
   readonly #teams = new Map<string, string>();
   readonly #untold = new Set<Bid>();
-  #lines: ReadonlyMap<string, LinesFacts> = new Map();
+  #keyedFacts: ReadonlyMap<string, KeyedQueueLoad> = new Map();
   #isTelling = false;
   #stopLooking: (() => void) | undefined;
   #isClosed = false;
@@ -138,12 +138,12 @@ export class Window {
   }
 
   /** Sets the facts about all keyed queues (`perKey` or `unique`). */
-  noteLines(lines: ReadonlyMap<string, LinesFacts>): void {
-    for (const name of new Set([...this.#lines.keys(), ...lines.keys()])) {
+  setKeyedQueues(keyedFacts: ReadonlyMap<string, KeyedQueueLoad>): void {
+    for (const name of new Set([...this.#keyedFacts.keys(), ...keyedFacts.keys()])) {
       const queue = this.#queues.get(name);
-      if (queue !== undefined) queue.lines = lines.get(name);
+      if (queue !== undefined) queue.lines = keyedFacts.get(name);
     }
-    this.#lines = lines;
+    this.#keyedFacts = keyedFacts;
   }
 
   /** Forgets a run that has ended or may publish nothing more. */
@@ -237,7 +237,7 @@ export class Window {
   }
 
   #queueOf(name: string): WindowQueue {
-    const queue = this.#queues.get(name) ?? Object.assign(new WindowQueue(), { lines: this.#lines.get(name) });
+    const queue = this.#queues.get(name) ?? Object.assign(new WindowQueue(), { lines: this.#keyedFacts.get(name) });
     this.#queues.set(name, queue);
     return queue;
   }

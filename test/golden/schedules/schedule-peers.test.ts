@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { translateBeat } from '#core/from-celery/beat/translate-beat.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
-import { parseCronLine } from '#core/schedules/cron-line.ts';
+import { parseCronExpression } from '#core/schedules/cron-line.ts';
 import { readTimetable, timesIn } from '#core/schedules/timetable.ts';
 import { Chance } from '../../../tools/simulation/kernel/chance.ts';
 import { celeryPython, cronLibraries } from '../../support/celery.ts';
@@ -104,7 +104,7 @@ test.for(['5.7.0', '5.2.7'] as const)('each crontab of Celery %s becomes a line 
   expect(leftOut).toEqual([]);
   expect(schedules.flatMap(({ spec }) => spec.every ?? [])).toEqual(['30s', '48h5m', '1h20m']);
   const ours = schedules.flatMap(({ name, spec }) => {
-    const line = parseCronLine(spec.cron?.[0] ?? '');
+    const line = parseCronExpression(spec.cron?.[0] ?? '');
     if (!line.ok) return [];
     const { minutes, hours, days, months, weekdays } = line.value;
     const times = ourTimes(spec, Date.parse('2027-12-30T21:17Z') / 1_000, 6);

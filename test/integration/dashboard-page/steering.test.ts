@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vi
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
-import { RedisLines } from '#io/brokers/key-lines/redis-lines.ts';
+import { RedisKeyQueues } from '#io/brokers/key-lines/redis-lines.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { whatViewSees } from '../../../dashboard/page/text/evidence-words.ts';
 import { redisClient } from '../../support/run-stores.ts';
@@ -198,7 +198,7 @@ test('the page of a queue shows its busiest keys as text, and a viewer only thei
       encodeTaskMessage({ ...common, id: `t${at}`, deliveryTag: `t${at}`, argsText: args as JsonText }),
     );
   // The operator sorts only the queues of pools.
-  const lines = new RedisLines({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
+  const lines = new RedisKeyQueues({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
   await expect.poll(async () => (await lines.tend('tenants', 0)).parked, patient).toBe(4);
   const [editor, viewer] = [await open('#/queues/shop/tenants'), await open('#/queues/shop/tenants', 'viewer')];
   const cells = (page: Page) => () =>

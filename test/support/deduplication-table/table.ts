@@ -143,7 +143,7 @@ async function runCells(pool: TablePool, client: Client, start: Start): Promise<
       expect(Object.fromEntries(Object.keys(expected).map((id, at) => [id, outcomes[at]]))).toEqual(expected);
     });
   };
-  const merged = async (): Promise<number> => Number(await redis.hget(`${keys.lines(queue)}state`, 'merged'));
+  const merged = async (): Promise<number> => Number(await redis.hget(`${keys.keyQueues(queue)}state`, 'merged'));
 
   const mergedBefore = await merged();
   await send(1);

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { graphOf } from '#core/canvas/graph-element.ts';
 import { LineDisplay } from '#cli/show/line-display.ts';
-import { logLine } from '#cli/show/log-line.ts';
+import { formatLogLine } from '#cli/show/log-line.ts';
 import { shownStates, type ShownState } from '#cli/show/shown-state.ts';
 import type { Terminal } from '#cli/show/terminal.ts';
 import { TreeDisplay } from '#cli/show/tree-display.ts';
@@ -131,6 +131,6 @@ describe('what is shown of an element', () => {
       task: 't',
       fields: { a: 'x y', b: 'plain', c: [1], e: new Error('no') },
     } as const;
-    expect(logLine(entry, new FakeTerminal())).toBe('[t] m a="x y" b=plain c=[1] e="no"');
+    expect(formatLogLine(entry, new FakeTerminal())).toBe('[t] m a="x y" b=plain c=[1] e="no"');
   });
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { problemOf } from '../../../dashboard/page/connection/problem.ts';
 import { signOf } from '../../../dashboard/page/text/state-signs.ts';
 import { agoWords, inWords, spanWords, timeOf } from '../../../dashboard/page/text/time-words.ts';
-import { readableLine } from '../../../dashboard/page/workflow/task-log.ts';
+import { formatLogLine } from '../../../dashboard/page/workflow/task-log.ts';
 
 test('spans and moments are said in words', () => {
   expect([420, 12_345, 192_000, 7_500_000, 273_600_000].map(spanWords)).toEqual([
@@ -36,6 +36,6 @@ test('a refusal of the Kubernetes API is shown with its own words, and a page of
 
 test('a line of JSON is made readable, and anything else stays', () => {
   const line = '{"level":50,"time":"2026-12-24T03:31:02.420Z","taskId":"x","part":17,"msg":"it failed"}';
-  expect(readableLine(line)).toBe('03:31:02.420  error  it failed  part=17');
-  for (const other of ['{"answer":42}', '{broken', 'plain']) expect(readableLine(other)).toBe(other);
+  expect(formatLogLine(line)).toBe('03:31:02.420  error  it failed  part=17');
+  for (const other of ['{"answer":42}', '{broken', 'plain']) expect(formatLogLine(other)).toBe(other);
 });

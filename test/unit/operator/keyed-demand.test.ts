@@ -3,12 +3,12 @@ import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { rulesText } from '#core/traffic/traffic-rules.ts';
-import type { LinesDepth } from '#io/brokers/broker-depths.ts';
+import type { KeyQueuesDepth } from '#io/brokers/broker-depths.ts';
 import { findDemand, findRooms, type DemandSources } from '#operator/controllers/worker-pool/pool-demand.ts';
 import type { DepthReading } from '#operator/depths/depth-reading.ts';
 import { StalledQueues } from '#operator/depths/stalled-queues.ts';
 import type { JobDeps, JobScope } from '#operator/maintenance/job.ts';
-import { tendLines } from '#operator/maintenance/tend-lines.ts';
+import { maintainKeyedQueues } from '#operator/maintenance/tend-lines.ts';
 import { namesakeGroup } from '#operator/observed/object-groups.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 import { hasFirstVersionWorker, keyRulesVersionOf } from '#operator/observed/too-old-workers.ts';
@@ -18,7 +18,7 @@ const mutex = { perKey: { key: 'task', maxInFlight: 1 } };
 
 interface Seen {
   readonly spec?: Partial<TaskQueueSpec>;
-  readonly lines?: Partial<LinesDepth>;
+  readonly lines?: Partial<KeyQueuesDepth>;
   readonly inFlight?: number;
 }
 
@@ -136,7 +136,7 @@ test.each([
   const attempt = vi.fn();
   const scope = { connection: { ref, rulesLocation: 'here' }, attempt, note: vi.fn() } as unknown as JobScope;
   const reading = { ...readingOf({}), waiting: new Map(), linedQueues: new Set(['q']) };
-  const work = tendLines(deps, () => [])?.onConnection?.(scope);
+  const work = maintainKeyedQueues(deps, () => [])?.onConnection?.(scope);
   work?.see?.({ ref, reading, queues: new Set(), podUids: new Set() });
   expect(attempt).toHaveBeenCalledTimes(stay ? 0 : 1);
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { mostParked, type LinesFacts } from '#core/workflow/decide/share-window.ts';
+import { mostParked, type KeyedQueueLoad } from '#core/workflow/decide/share-window.ts';
 import { usualPriority, Window } from '#operator/runs/window/window.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
 /** Ten slots, so the usual window has 46 messages. */
-function openWindow(lines: Partial<LinesFacts>) {
+function openWindow(lines: Partial<KeyedQueueLoad>) {
   const window = new Window({ clock: new HandClock(), capacityOf: () => 10, onRoom: () => undefined });
-  window.noteLines(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, keyless: 0, ...lines }]]));
+  window.setKeyedQueues(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, keyless: 0, ...lines }]]));
   const take = (run: string, count: number): number => {
     window.request(run, new Map([['q', new Map([[usualPriority, count]])]]));
     return window.grant(run, 'q', usualPriority, Infinity);
@@ -42,7 +42,7 @@ test('a wide run without keys has the usual window, and other runs get in beside
   expect(openWindow({ keyless: 46 }).fill('a', 5_000, 5_000)).toBe(46);
   const { window, fill } = openWindow({});
   fill('loud', 5_000, 5_000);
-  window.noteLines(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, keyless: 46 }]]));
+  window.setKeyedQueues(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, keyless: 46 }]]));
   expect(fill('quiet', 3, 5_000)).toBe(3);
 });
 
@@ -61,6 +61,6 @@ test('no message goes ahead until the rules are gone', () => {
   window.noteGone('large', 'q', 2);
   window.request('large', new Map());
   expect([take('small', 1), window.grantAhead('small', 'q', 1)]).toEqual([1, 0]);
-  window.noteLines(new Map());
+  window.setKeyedQueues(new Map());
   expect([take('other', 1), window.grantAhead('other', 'q', 1)]).toEqual([1, 1]);
 });

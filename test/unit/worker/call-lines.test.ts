@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
-import { CallLines } from '#worker/runtime/call-lines.ts';
-import { LineGate } from '#worker/tasks/line-gate.ts';
+import { QuickCallBatcher } from '#worker/runtime/call-lines.ts';
+import { BatchGate } from '#worker/tasks/line-gate.ts';
 import type { TaskCall } from '#worker/tasks/call.ts';
 
-function linesOf(lines: CallLines, tasks: string): readonly string[] {
+function linesOf(lines: QuickCallBatcher, tasks: string): readonly string[] {
   const calls = tasks.split('').map((task) => ({ call: { request: { task } } as TaskCall }));
   return lines.of(calls).map((line) => line.map(({ call }) => call.request.task).join(''));
 }
 
 test('only calls that are known to be quick share a line, and only for about a millisecond', () => {
-  const lines = new CallLines();
+  const lines = new QuickCallBatcher();
   lines.took('q', 0.3);
   lines.took('s', 20);
   expect(linesOf(lines, 'qsquuqqq')).toEqual(['qqq', 's', 'u', 'u', 'qq']);
 });
 
 test('one slow call among quick ones does not give each call a thread', () => {
-  const lines = new CallLines();
+  const lines = new QuickCallBatcher();
   for (let n = 0; n < 20; n += 1) lines.took('q', 0.01);
   lines.heldUp('q');
   lines.took('q', 500);
@@ -24,7 +24,7 @@ test('one slow call among quick ones does not give each call a thread', () => {
 });
 
 test('a task that keeps holding up lines runs alone until it is quick again', () => {
-  const lines = new CallLines();
+  const lines = new QuickCallBatcher();
   for (let n = 0; n < 20; n += 1) lines.took('q', 0.01);
   for (let n = 0; n < 3; n += 1) lines.heldUp('q');
   expect(linesOf(lines, 'qq')).toEqual(['q', 'q']);
@@ -33,8 +33,8 @@ test('a task that keeps holding up lines runs alone until it is quick again', ()
 });
 
 test('a call of a line belongs to its thread or is taken back, never both', () => {
-  const main = new LineGate();
-  const thread = new LineGate(main.memory);
+  const main = new BatchGate();
+  const thread = new BatchGate(main.memory);
   main.open(2);
   expect([thread.claim(2), main.close(), thread.claim(3), main.close()]).toEqual([true, 3, false, Infinity]);
 });

@@ -1,5 +1,5 @@
 import { queueKeys } from '#core/celery/queue-key.ts';
-import type { LinesDepth } from '#io/brokers/broker-depths.ts';
+import type { KeyQueuesDepth } from '#io/brokers/broker-depths.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { tagHead } from '#io/brokers/delivery-tag.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
@@ -41,7 +41,7 @@ export class LinedBroker extends MemoryBroker {
   }
 
   /** The lines as a reading of the depths reports them. */
-  depths(soonMs: number): ReadonlyMap<string, LinesDepth> {
+  depths(soonMs: number): ReadonlyMap<string, KeyQueuesDepth> {
     return new Map(
       [...this.lines].map(([queue, lines]) => {
         const { parked, startable, merged } = lines.reading(soonMs);

@@ -1,7 +1,7 @@
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
 import type { KeyRules } from '#core/traffic/key-rules.ts';
-import type { LinesReading } from '#io/brokers/key-lines/key-lines.ts';
+import type { KeyQueuesReading } from '#io/brokers/key-lines/key-lines.ts';
 import { inOrder, RANK, type Entry, type LineSurroundings } from './line-state.ts';
 import { MemoryCalls } from './memory-calls.ts';
 import { MemoryTurns, type Place } from './memory-turns.ts';
@@ -115,7 +115,7 @@ export class MemoryLines {
     this.turns.unseatIfEmpty(entry.key);
   }
 
-  reading(withinMs: number): Pick<LinesReading, 'parked' | 'startable' | 'merged' | 'nextInMs'> {
+  reading(withinMs: number): Pick<KeyQueuesReading, 'parked' | 'startable' | 'merged' | 'nextInMs'> {
     const nextInMs = Math.max(0, Math.min(this.turns.nextAtMs, this.calls.nextAtMs) - this.#options.nowMs());
     return {
       parked: this.entries.size,

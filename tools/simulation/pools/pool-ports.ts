@@ -16,7 +16,7 @@ export type PoolBroker = Pick<
   | 'heldIds'
   | 'takeBack'
   | 'keepEnds'
-  | 'tendLines'
+  | 'maintainKeyQueues'
 >;
 
 /** What an operator needs that scales a pool. */

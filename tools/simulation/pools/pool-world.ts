@@ -240,7 +240,7 @@ export class PoolWorld implements PoolPorts {
       resume: (podUids) => toBroker.call('resume', () => broker.change(({ broker: queues }) => queues.resume(podUids))),
       setRules: (rules) =>
         toBroker.call('set rules', () => broker.change(({ broker: queues }) => queues.setRules(rules))),
-      tendLines: (queue) =>
+      maintainKeyQueues: (queue) =>
         toBroker.call('tend lines', () => {
           const lines = broker.change(({ broker: queues }) => queues.tend(queue));
           return { ...lines?.reading(SOON_MS), hasWorkLeft: false };

@@ -1,7 +1,7 @@
 // The operator's side of keyed queues on RabbitMQ. For each such queue it runs a parker, which moves messages from
 // RabbitMQ into per-key queues in Redis. When the key rules are removed, it sends the parked messages back.
 import { processTimers } from '../../../process-timers.ts';
-import type { BrokerDepths, LinesDepth } from '../../broker-depths.ts';
+import type { BrokerDepths, KeyQueuesDepth } from '../../broker-depths.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
 import type { OperatorBroker } from '../../operator-broker.ts';
 import { answered } from '../../redis/answered.ts';
@@ -18,7 +18,7 @@ const WANTED_MS = 10_000;
 
 export interface OperatorParkingOptions extends UnparkPorts {
   readonly transport: Pick<AmqpTransport, 'tap' | 'count' | 'compare' | 'waiting'>;
-  readonly books: Pick<OperatorBroker, 'tendLines'>;
+  readonly books: Pick<OperatorBroker, 'maintainKeyQueues'>;
 }
 
 /** Runs the operator's parkers, one for each keyed queue. Methods throw `BrokerUnavailable`. */
@@ -32,19 +32,19 @@ export class OperatorParking {
   }
 
   /** See `OperatorBroker.tendLines`. */
-  async tend(queue: string): ReturnType<OperatorBroker['tendLines']> {
+  async tend(queue: string): ReturnType<OperatorBroker['maintainKeyQueues']> {
     const { books } = this.#options;
     const sent = await unparkSome(this.#options, queue);
     if (sent === 'Lined') {
       this.#keepParking(queue);
-      const [reading, failure] = [await books.tendLines(queue), this.#parkers.get(queue)?.parker.failure];
+      const [reading, failure] = [await books.maintainKeyQueues(queue), this.#parkers.get(queue)?.parker.failure];
       if (failure !== undefined) throw failure;
       return reading;
     }
     // Nothing is sent back while per-key queues exist. By then the parker must have ended, or it would receive these
     // messages.
     await this.#parkers.get(queue)?.parker.close();
-    if (sent > 0 || (await books.tendLines(queue)).hasWorkLeft) return { hasWorkLeft: true };
+    if (sent > 0 || (await books.maintainKeyQueues(queue)).hasWorkLeft) return { hasWorkLeft: true };
     return { hasWorkLeft: (await unparkSome(this.#options, queue)) !== 0 };
   }
 
@@ -56,8 +56,8 @@ export class OperatorParking {
   }
 
   /** The depths of the per-key queues, including the messages that are still in RabbitMQ. */
-  linesOf({ lines = new Map() }: BrokerDepths, counts: ReadonlyMap<string, QueueCounts>): Map<string, LinesDepth> {
-    const withRabbit = ([queue, depth]: readonly [string, LinesDepth]): [string, LinesDepth] => {
+  keyQueueDepthsOf({ lines = new Map() }: BrokerDepths, counts: ReadonlyMap<string, QueueCounts>): Map<string, KeyQueuesDepth> {
+    const withRabbit = ([queue, depth]: readonly [string, KeyQueuesDepth]): [string, KeyQueuesDepth] => {
       const [waiting, parker] = [counts.get(queue)?.waiting ?? 0, this.#parkers.get(queue)?.parker];
       const needsWorker = waiting > 0 && parker?.isFailing === true && !parker.hasEnded;
       return [queue, { ...depth, unsorted: depth.unsorted + waiting, ...(needsWorker ? { needsWorker } : {}) }];

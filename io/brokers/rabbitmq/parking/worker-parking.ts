@@ -16,7 +16,7 @@ export class WorkerParking {
   readonly #options: WorkerParkingOptions;
   readonly #parkers = new Map<string, QueueParker>();
   #queues: readonly string[];
-  #lined: readonly string[] = [];
+  #keyedQueues: readonly string[] = [];
   #isClosed = false;
 
   constructor(options: WorkerParkingOptions) {
@@ -26,15 +26,15 @@ export class WorkerParking {
 
   takeFrom(queues: readonly string[]): void {
     this.#queues = queues;
-    this.#options.feed.takeFrom(queues.filter((queue) => !this.#lined.includes(queue)));
+    this.#options.feed.takeFrom(queues.filter((queue) => !this.#keyedQueues.includes(queue)));
   }
 
   /** Call it with the keyed queues that each claim reports. */
   follow(parking: readonly Parking[]): void {
-    if (this.#isClosed || parking.length + this.#lined.length === 0) return;
-    const lined = parking.map(({ queue }) => queue);
-    const isSame = lined.length === this.#lined.length && lined.every((queue) => this.#lined.includes(queue));
-    this.#lined = lined;
+    if (this.#isClosed || parking.length + this.#keyedQueues.length === 0) return;
+    const keyed = parking.map(({ queue }) => queue);
+    const isSame = keyed.length === this.#keyedQueues.length && keyed.every((queue) => this.#keyedQueues.includes(queue));
+    this.#keyedQueues = keyed;
     if (!isSame) this.takeFrom(this.#queues);
     for (const { queue, listens } of parking) {
       if (!listens || this.#parkers.get(queue)?.hasEnded === false) continue;

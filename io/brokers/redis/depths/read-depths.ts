@@ -5,7 +5,7 @@ import { chunksOf } from '#core/base/chunks.ts';
 import { listEndings, usualPriorityLists } from '#core/celery/queue-key.ts';
 import { SOON_MS } from '#core/scaling/starting-soon.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
-import type { BrokerDepths, DepthsWanted, LinesDepth, StoredRules } from '../../broker-depths.ts';
+import type { BrokerDepths, DepthsWanted, KeyQueuesDepth, StoredRules } from '../../broker-depths.ts';
 import { readDepthsLua } from '../../lua-scripts.ts';
 import { parseLeases, parseTaken, partsOf, type Flat } from './parse-depths.ts';
 
@@ -57,7 +57,7 @@ export async function readBrokerDepths(
     takenEver: new Map(queues.map((queue, at) => [queue, takenEver[at] ?? 0])),
     dead: numbersByName(replies.flatMap(({ dead }) => dead)),
     lists: listsByQueue(replies.flatMap(({ lists }) => partsOf(lists, 2))),
-    lines: linesByQueue(replies.flatMap(({ lines }) => partsOf(lines, 2))),
+    lines: keyQueueDepthsByQueue(replies.flatMap(({ lines }) => partsOf(lines, 2))),
     ...ofWorkers(replies[0] ?? {}),
   };
 }
@@ -124,6 +124,6 @@ function listsByQueue(found: readonly (readonly string[])[]): ReadonlyMap<string
   return new Map([...byQueue].map(([queue, pairs]) => [queue, pairs.map(([, list = '']) => list)]));
 }
 
-function linesByQueue(found: readonly (readonly string[])[]): ReadonlyMap<string, LinesDepth> {
-  return new Map(found.map(([queue = '', json = '']) => [queue, JSON.parse(json) as LinesDepth]));
+function keyQueueDepthsByQueue(found: readonly (readonly string[])[]): ReadonlyMap<string, KeyQueuesDepth> {
+  return new Map(found.map(([queue = '', json = '']) => [queue, JSON.parse(json) as KeyQueuesDepth]));
 }

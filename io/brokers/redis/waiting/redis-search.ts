@@ -79,7 +79,7 @@ export class RedisSearch implements WaitingSearch {
     if (list === undefined) return undefined;
     const look = await this.#call(list, []);
     if (look === undefined) return { found: [], looked: 0, stayed: 0 };
-    const wanted = linesOf(look).filter((line) => this.#order.matches(partsOf(line)));
+    const wanted = summariesOf(look).filter((line) => this.#order.matches(partsOf(line)));
     if (wanted.length === 0) return this.#pass(list, look);
     if (list !== schedule && list !== parked) this.#trailOf(list).cursor = [look[2], this.#trailOf(list).cursor[1]];
     return this.#fetch(list, { wanted: wanted.slice(0, room), room, look });
@@ -140,7 +140,7 @@ export class RedisSearch implements WaitingSearch {
     trail.cursor = [number, mark];
     if (passed === 0) trail.names = new NameCounts();
     if (isEnd === 1) this.#done = [...this.#done, list];
-    const [lines, found] = [linesOf(page), [] as FoundMessage[]];
+    const [lines, found] = [summariesOf(page), [] as FoundMessage[]];
     for (const [at, line] of lines.entries()) {
       const entry = entries[found.length];
       if (entry?.[0] === at + 1) found.push(this.#foundOf(list, entry, before + at + 1));
@@ -170,7 +170,7 @@ export class RedisSearch implements WaitingSearch {
   }
 }
 
-function linesOf([, , , , lines]: Page): readonly string[] {
+function summariesOf([, , , , lines]: Page): readonly string[] {
   return lines === '' ? [] : lines.split('\n');
 }
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { HeldLines } from '#cli/kubectl/logs/held-lines.ts';
+import { LogBuffer } from '#cli/kubectl/logs/held-lines.ts';
 
 test('of too many held lines the oldest go, and that is known', () => {
   const shown: string[] = [];
-  const held = new HeldLines(({ at }) => shown.push(at), 2);
+  const held = new LogBuffer(({ at }) => shown.push(at), 2);
   const line = { pod: 'cpu-1', taskId: 'a', entry: { level: 'info', message: '', fields: {} } } as const;
   for (const at of ['1', '2', '3', '4']) held.hear({ ...line, at });
   held.release(['a']);

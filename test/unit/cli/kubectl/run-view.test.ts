@@ -20,8 +20,8 @@ function workflow(spec: object, status: WorkflowStatus): Workflow {
   };
 }
 
-function view(of: Workflow, tasks: readonly WorkflowTaskFields[] = [], mostLines = 100): readonly string[] {
-  return runView({ workflow: of, tasks, around: {} }, { style: plain, mostLines, nowMs: Date.parse(at(90)) });
+function view(of: Workflow, tasks: readonly WorkflowTaskFields[] = [], maxLines = 100): readonly string[] {
+  return runView({ workflow: of, tasks, around: {} }, { style: plain, maxLines, nowMs: Date.parse(at(90)) });
 }
 
 describe('one run', () => {

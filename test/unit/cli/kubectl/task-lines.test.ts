@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { TaskLines } from '#cli/kubectl/logs/task-lines.ts';
+import { TaskLogParser } from '#cli/kubectl/logs/task-lines.ts';
 
 const run = '0123456789ab';
 const idOf = (step: number, of = run): string =>
@@ -10,7 +10,7 @@ const json = (fields: object): string => `${at} ${JSON.stringify({ level: 'info'
 
 describe('the lines of a run', () => {
   test('are those that name a task of it, with what the task said', () => {
-    const lines = new TaskLines('cpu-1', { run });
+    const lines = new TaskLogParser('cpu-1', { run });
     expect(lines.read(json({ task: 'load', taskId: idOf(1), rows: 12, msg: 'read it' }))).toEqual({
       at,
       pod: 'cpu-1',
@@ -31,9 +31,9 @@ describe('the lines of a run', () => {
       json({ task: 'load', taskId: '5c0c9d1e-0000-4000-8000-000000000000', msg: 'read it' }),
       `${at} [2026-12-23 08:00:00,123: INFO/MainProcess] Task shop.load[upload 8] received`,
     ];
-    const found = (lines: TaskLines) => said.map((line) => lines.read(line)?.taskId);
-    expect(found(new TaskLines('shop-1', { run, given }))).toEqual([...given.keys(), undefined]);
-    expect(found(new TaskLines('shop-1', { run, given, steps: new Set([1]) }))).toEqual([
+    const found = (lines: TaskLogParser) => said.map((line) => lines.read(line)?.taskId);
+    expect(found(new TaskLogParser('shop-1', { run, given }))).toEqual([...given.keys(), undefined]);
+    expect(found(new TaskLogParser('shop-1', { run, given, steps: new Set([1]) }))).toEqual([
       'upload 7',
       undefined,
       undefined,
@@ -41,7 +41,7 @@ describe('the lines of a run', () => {
   });
 
   test('of Celery include the traceback that follows', () => {
-    const lines = new TaskLines('shop-1', { run });
+    const lines = new TaskLogParser('shop-1', { run });
     const said = [
       `[2026-12-23 08:00:00,123: ERROR/ForkPoolWorker-1] Task shop.load[${idOf(1)}] raised unexpected: ValueError()`,
       'Traceback (most recent call last):',
@@ -54,7 +54,7 @@ describe('the lines of a run', () => {
 
   test('can be those of one step, of one attempt, or all', () => {
     const of = (wanted: object): readonly boolean[] => {
-      const lines = new TaskLines('cpu-1', { run, ...wanted });
+      const lines = new TaskLogParser('cpu-1', { run, ...wanted });
       return [json({ taskId: idOf(1) }), json({ taskId: idOf(2) }), json({ msg: 'connected' })].map(
         (line) => lines.read(line) !== undefined,
       );
@@ -68,7 +68,7 @@ describe('the lines of a run', () => {
 test('a line of console.log is not taken for one of the task that logged before it', () => {
   const log = [1, 2, 3].flatMap((step) => [`${at} plain ${step}`, json({ taskId: idOf(step), msg: `own ${step}` })]);
   const shown = (isAll: boolean) => {
-    const lines = new TaskLines('cpu-1', { run, ids: new Set([idOf(2)]), isAll });
+    const lines = new TaskLogParser('cpu-1', { run, ids: new Set([idOf(2)]), isAll });
     return log.flatMap((line) => lines.read(line)?.entry.message ?? []);
   };
   expect(shown(true)).toEqual(['plain 1', 'plain 2', 'own 2', 'plain 3']);
