@@ -47,7 +47,7 @@ export function workflowOf(node: CanvasNode, options: WorkflowOptions, taskQueue
 /** Throws `TypeError` for a canvas that cannot be a Workflow. */
 export function yamlOf(node: CanvasNode, options: WorkflowOptions): string {
   const { spec, notes } = translated(node, options, { isForYaml: true });
-  return notes.map((note) => `# ${plainLine(note)}\n`).join('') + yamlText(objectOf(options, spec));
+  return notes.map((warning) => `# ${plainLine(warning)}\n`).join('') + yamlText(objectOf(options, spec));
 }
 
 export function objectOf({ name = 'canvas', namespace }: WorkflowOptions, spec: object): WorkflowObject {

@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { LogicalClock } from '#core/celery/logical-clock.ts';
 import { isSameServer, serverText } from '#core/connection/redis-address.ts';
-import { AttemptRecord, type NoteWrite } from '#io/attempts/attempt-record.ts';
+import { AttemptRecord, type AttemptEventWrite } from '#io/attempts/attempt-record.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { DeathCauses } from '#io/brokers/redis/death-causes.ts';
@@ -41,7 +41,7 @@ export interface Connections {
   readonly askWhereKnown: AskWhereKnown;
   readonly logicalClock: LogicalClock;
   readonly publishEvents: PublishEvents;
-  readonly writeNotes: (write: NoteWrite) => Promise<void>;
+  readonly writeAttemptEvents: (write: AttemptEventWrite) => Promise<void>;
   readonly readCause: DeathCauses['read'];
   readonly keptLogs: KeptLogs;
   /** Registers a callback for when a Redis keeps rejecting this worker's credentials. */
@@ -91,7 +91,7 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
     askWhereKnown: (asked) => askWhereKnown(client, prefix, { ...asked, podUid }),
     logicalClock,
     publishEvents,
-    writeNotes: (write) => new AttemptRecord(resultsClient, resultPrefix).write(write),
+    writeAttemptEvents: (write) => new AttemptRecord(resultsClient, resultPrefix).write(write),
     readCause: (incarnation) => causes.read(incarnation),
     keptLogs: new KeptLogs(resultsClient, resultPrefix, config.namespace),
     whenLockedOut: (giveUp) => [client, resultsClient].forEach((each) => whenLockedOut(each, giveUp)),

@@ -30,7 +30,7 @@ export async function performFromCelery(command: FromCeleryCommand, terminal: Te
   const file = await readSource(command.file, mostCanvasBytes);
   const { objects, notes, errors = [] } = printedOf(file, command);
   terminal.out(objects.map(yamlText).join('---\n'));
-  for (const note of notes) terminal.err(`${terminal.style('yellow', 'warning')}: ${plainLine(note)}\n`);
+  for (const warning of notes) terminal.err(`${terminal.style('yellow', 'warning')}: ${plainLine(warning)}\n`);
   for (const error of errors) terminal.err(`${terminal.style('red', 'error')}: ${plainLine(error)}\n`);
   return errors.length === 0 ? exitCodes.Succeeded : exitCodes.Unusable;
 }

@@ -1,6 +1,6 @@
 // Splits a manifest file into its JSON and YAML documents, by the same rules as kubectl.
 import { readJsonObjects } from './json-objects.ts';
-import type { Note, ParsedYaml } from './parse-yaml.ts';
+import type { OffsetMessage, ParsedYaml } from './parse-yaml.ts';
 
 /** A YAML document, which is parsed independently of the rest of its file. */
 export interface Document {
@@ -14,7 +14,7 @@ export interface Documents {
   readonly json: readonly ParsedYaml[];
   readonly yaml: readonly Document[];
   /** Separators that kubectl would reject. */
-  readonly problems: readonly Note[];
+  readonly problems: readonly OffsetMessage[];
 }
 
 /** Only LF counts as a line ending here, because kubectl splits documents before it parses YAML. */
@@ -36,7 +36,7 @@ export function documentsIn(text: string): Documents {
 
 function yamlIn(text: string, from: number): Omit<Documents, 'json'> {
   const yaml: Document[] = [];
-  const problems: Note[] = [];
+  const problems: OffsetMessage[] = [];
   let start = from;
   for (const { 0: found, 1: behind = '', index } of text.slice(from).matchAll(separator)) {
     const dashes = from + index + found.indexOf('---');

@@ -1,7 +1,7 @@
 // A JSON parser for manifests that records the offset of every value, so that errors can point to a line and column. It
 // produces the same nodes as the YAML parser.
 import { deepest } from './yaml/parser.ts';
-import type { Note, ParsedYaml } from './parse-yaml.ts';
+import type { OffsetMessage, ParsedYaml } from './parse-yaml.ts';
 import { readPlain } from './scalar.ts';
 import type { MappingEntry, YamlNode } from './yaml-node.ts';
 
@@ -36,7 +36,7 @@ class JsonReader {
   at = 0;
   readonly #text: string;
   #depth = 0;
-  #changes: Note[] = [];
+  #changes: OffsetMessage[] = [];
 
   constructor(text: string) {
     this.#text = text;

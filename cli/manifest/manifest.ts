@@ -2,7 +2,7 @@
 // so that errors can point to a line and column.
 import { stringOf } from '#core/base/json-fields.ts';
 import { positionIn } from './position.ts';
-import type { Note } from './parse-yaml.ts';
+import type { OffsetMessage } from './parse-yaml.ts';
 import { valueOf, type YamlNode } from './yaml-node.ts';
 
 /** The contents of a file, or of stdin. */
@@ -23,10 +23,10 @@ export interface Manifest {
   readonly name: string;
   /** Empty if the object has none. */
   readonly namespace: string;
-  readonly changes: readonly Note[];
+  readonly changes: readonly OffsetMessage[];
 }
 
-export function manifestOf(file: SourceFile, root: YamlNode, changes: readonly Note[]): Manifest {
+export function manifestOf(file: SourceFile, root: YamlNode, changes: readonly OffsetMessage[]): Manifest {
   const value = valueOf(root);
   const fields = fieldsOf(value);
   const { name, generateName, namespace } = fieldsOf(fields['metadata']);

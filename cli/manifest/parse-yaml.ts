@@ -10,7 +10,7 @@ import type { SyntaxAlias, SyntaxMapping, SyntaxNode, SyntaxScalar } from './yam
 import { valueOf, type MappingEntry, type MappingNode, type ScalarNode, type YamlNode } from './yaml-node.ts';
 
 /** A message about an offset in a file. */
-export interface Note {
+export interface OffsetMessage {
   readonly offset: number;
   readonly message: string;
 }
@@ -19,7 +19,7 @@ export interface ParsedYaml {
   /** Undefined for an empty document. */
   readonly root: YamlNode | undefined;
   /** Warnings about values that kubectl or the API server would read differently from how they are written. */
-  readonly changes: readonly Note[];
+  readonly changes: readonly OffsetMessage[];
 }
 
 /** Far above the maximum number of members of a Workflow. */
@@ -40,7 +40,7 @@ export function newAliasBudget(): AliasBudget {
 }
 
 /** Parses one document. `base` is its offset in the file. */
-export function parseYaml(text: string, base: number, budget = newAliasBudget()): Result<ParsedYaml, Note> {
+export function parseYaml(text: string, base: number, budget = newAliasBudget()): Result<ParsedYaml, OffsetMessage> {
   const control = controlCharacter.exec(text);
   if (control !== null) return fail({ offset: base + control.index, message: controlMessage(control[0]) });
   let complaint = 'is not YAML: ';
@@ -68,7 +68,7 @@ type Entries = MappingNode['entries'];
 
 /** Converts the syntax tree to values, and expands aliases. */
 class Composer {
-  readonly changes: Note[] = [];
+  readonly changes: OffsetMessage[] = [];
   readonly #base: number;
   readonly #budget: AliasBudget;
   /** The value of each anchored node. It is undefined while that node is being built. */

@@ -20,13 +20,13 @@ import type { VirtualClock } from './virtual-clock.ts';
  * A recorded call. Its path is looked up later by id, because that needs the plan, which exists only once the run has
  * begun.
  */
-export type NotedCall = Omit<TestedCall, 'path' | 'item'> & { readonly id: string };
+export type RecordedCall = Omit<TestedCall, 'path' | 'item'> & { readonly id: string };
 
-type Open = { -readonly [K in keyof NotedCall]: NotedCall[K] };
+type Open = { -readonly [K in keyof RecordedCall]: RecordedCall[K] };
 
 /** Runs tasks in the test's own thread, and records each call. */
 export class RecordingRunner implements CallRunner {
-  readonly calls: NotedCall[] = [];
+  readonly calls: RecordedCall[] = [];
   readonly #inline: InlineRunner;
   readonly #clock: VirtualClock;
   #atWork = 0;
@@ -48,19 +48,19 @@ export class RecordingRunner implements CallRunner {
   }
 
   async run(call: TaskCall, support: CallSupport): Promise<Outcome> {
-    const noted = opened(call, this.#clock.nowMs());
-    this.calls.push(noted);
+    const recorded = opened(call, this.#clock.nowMs());
+    this.calls.push(recorded);
     const work = this.#begin();
     const scope = { clock: this.#clock, signal: support.signal(), nap: work.rest, wake: work.resume };
     const hasValues = (given?: CallArguments): void => {
-      if (given !== undefined) Object.assign(noted, copyOf({ args: given.args, kwargs: given.named }));
+      if (given !== undefined) Object.assign(recorded, copyOf({ args: given.args, kwargs: given.named }));
       support.hasValues?.();
     };
     const outcome = await withinCall(scope, () => this.#inline.run(call, { ...support, hasValues }));
     work.end();
     // The worker ignores what a task returns or throws after it has been stopped for good.
-    if (isFinal(scope.signal.reason)) noted.outcome = 'Stopped';
-    else close(noted, outcome);
+    if (isFinal(scope.signal.reason)) recorded.outcome = 'Stopped';
+    else close(recorded, outcome);
     return outcome;
   }
 
@@ -115,24 +115,24 @@ function opened({ request, argsText, kwargsText }: TaskCall, nowMs: number): Ope
   };
 }
 
-function close(noted: Open, outcome: Outcome): void {
+function close(recorded: Open, outcome: Outcome): void {
   switch (outcome.kind) {
     case 'Succeeded':
-      noted.outcome = 'Succeeded';
-      noted.result = outcome.binary ? decodeStored(outcome.binary.content) : decodeValue(outcome.resultText);
+      recorded.outcome = 'Succeeded';
+      recorded.result = outcome.binary ? decodeStored(outcome.binary.content) : decodeValue(outcome.resultText);
       return;
     case 'Failed':
     case 'Retried': {
       const { type, messageText } = outcome.exception;
-      noted.outcome = outcome.kind;
-      noted.error = `${type}: ${(JSON.parse(messageText) as unknown[]).map(String).join(', ')}`;
+      recorded.outcome = outcome.kind;
+      recorded.error = `${type}: ${(JSON.parse(messageText) as unknown[]).map(String).join(', ')}`;
       return;
     }
     case 'Ignored':
     case 'Requeued':
-      noted.outcome = outcome.kind;
+      recorded.outcome = outcome.kind;
       return;
     default:
-      noted.outcome = 'Stopped';
+      recorded.outcome = 'Stopped';
   }
 }

@@ -3,9 +3,9 @@
 import { celeryException, exceptionRepr } from '../celery/exception.ts';
 import { poisonText } from '../celery/poison.ts';
 import type { Outcome } from '../execution/outcome.ts';
-import { noteLimits, type AttemptNote } from './attempt-note.ts';
+import { eventLimits, type AttemptEvent } from './attempt-note.ts';
 
-export type AttemptEnd = Pick<AttemptNote, 'attempt' | 'error' | 'untilMs'>;
+export type AttemptEnd = Pick<AttemptEvent, 'attempt' | 'error' | 'untilMs'>;
 
 /**
  * `isRetried` says whether the worker has published the task again, which it does not do after the last allowed retry.
@@ -14,7 +14,7 @@ export function endOf(outcome: Outcome, { isRetried, nowMs }: { isRetried: boole
   if (outcome.kind === 'Succeeded') return { attempt: 'Returned' };
   if (outcome.kind === 'Ignored' || outcome.kind === 'Requeued') return { attempt: outcome.kind };
   if (outcome.kind === 'Revoked') return { attempt: 'Stopped', error: outcome.reason };
-  const error = errorOf(outcome).slice(0, noteLimits.errorCharacters).toWellFormed();
+  const error = errorOf(outcome).slice(0, eventLimits.errorCharacters).toWellFormed();
   if (!isRetried) return { attempt: 'Raised', error };
   const afterMs = outcome.kind === 'Retried' ? outcome.afterSeconds * 1_000 : 0;
   return { attempt: 'Retrying', error, untilMs: Math.round(nowMs + afterMs) };

@@ -5,7 +5,7 @@
  * What a worker of a pool reports about one attempt, which is one delivery of one message. It never contains arguments
  * or results. The Python runtime writes the same format (`python/arpeggio_launcher/attempts/`).
  */
-export interface AttemptNote {
+export interface AttemptEvent {
   /** Must be the first key in the JSON, which is how an event is distinguished from a task result. */
   readonly attempt: AttemptState;
   readonly id: string;
@@ -68,7 +68,7 @@ export const keptMs = {
   Replaced: 7 * dayMs,
 } as const;
 
-export const noteTimes = {
+export const eventTimes = {
   /** How long events are buffered to form a batch. An event that changes a step is written immediately. */
   batchMs: 250,
   /** Delay before `Begun` is reported. A shorter task has a result before anybody could see it running. */
@@ -78,7 +78,7 @@ export const noteTimes = {
   rollCallMs: 10_000,
 } as const;
 
-export const noteLimits = {
+export const eventLimits = {
   errorCharacters: 200,
   inBatch: 500,
   /** A worker that runs more attempts than this writes no snapshot. */
@@ -104,18 +104,18 @@ export const noteLimits = {
 /** The tasks that replace a step of a Workflow have this header. Its value is the id of the step's task. */
 export const replacesHeader = 'arpeggio_replaces';
 
-export function isNoteText(text: string): boolean {
+export function isAttemptEventText(text: string): boolean {
   return text.startsWith('{"attempt":');
 }
 
 /** Parses an attempt event. Returns undefined for any other text, and for a state that this version does not know. */
-export function decodeNote(text: string | undefined): AttemptNote | undefined {
-  if (text === undefined || !isNoteText(text)) return undefined;
+export function decodeAttemptEvent(text: string | undefined): AttemptEvent | undefined {
+  if (text === undefined || !isAttemptEventText(text)) return undefined;
   try {
-    const note = JSON.parse(text) as Partial<Record<keyof AttemptNote, unknown>>;
-    const isKnown = typeof note.attempt === 'string' && Object.hasOwn(keptMs, note.attempt);
-    const isWhole = typeof note.worker === 'string' && ['string', 'undefined'].includes(typeof note.error);
-    return isKnown && isWhole ? (note as AttemptNote) : undefined;
+    const event = JSON.parse(text) as Partial<Record<keyof AttemptEvent, unknown>>;
+    const isKnown = typeof event.attempt === 'string' && Object.hasOwn(keptMs, event.attempt);
+    const isWhole = typeof event.worker === 'string' && ['string', 'undefined'].includes(typeof event.error);
+    return isKnown && isWhole ? (event as AttemptEvent) : undefined;
   } catch {
     return undefined;
   }

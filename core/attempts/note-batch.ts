@@ -3,10 +3,10 @@
 import { cutText } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
 import { fieldsOf, jsonIn } from '../base/json-fields.ts';
-import { keptMs, noteLimits, type AttemptNote } from './attempt-note.ts';
+import { keptMs, eventLimits, type AttemptEvent } from './attempt-note.ts';
 
 /** The worker process that wrote a batch. */
-export interface NoteWriter {
+export interface EventBatchWriter {
   /** The worker's Celery nodename, which ends with the name of its pod. */
   readonly worker: string;
   /** Empty outside Kubernetes. Several namespaces may share one attempt record. */
@@ -20,7 +20,7 @@ export interface NoteWriter {
  * One element of the attempt record. Both runtimes write it as JSON, with `atMs` first. Workers of earlier versions
  * write only the array `notes`.
  */
-export interface NoteBatch extends NoteWriter {
+export interface AttemptEventBatch extends EventBatchWriter {
   readonly atMs: number;
   /**
    * The sequence number of the batch, from 1 for each writer. It reveals a batch that a Redis client sent twice. 0 if
@@ -30,10 +30,10 @@ export interface NoteBatch extends NoteWriter {
   /** Set if the worker has dropped events since this time, because Redis was unavailable. */
   readonly lostSinceMs?: number;
   /** A snapshot of all attempts that were running at `atMs`. */
-  readonly running?: readonly AttemptNote[];
+  readonly running?: readonly AttemptEvent[];
   /** Keyed by task id. */
   readonly tracebacks?: Readonly<Record<string, string>>;
-  readonly notes: readonly AttemptNote[];
+  readonly notes: readonly AttemptEvent[];
 }
 
 const nameCharacters = 253;
@@ -44,21 +44,21 @@ const latestMs = 95_617_584_000_000;
  * Parses a batch and skips invalid parts, because whoever owns the Redis may have written anything. Returns undefined
  * if the text is not a batch.
  */
-export function decodeBatch(text: string): NoteBatch | undefined {
+export function decodeBatch(text: string): AttemptEventBatch | undefined {
   const parsed = jsonIn(text);
   const fields = Array.isArray(parsed) ? { notes: parsed } : fieldsOf(parsed);
-  const notes = notesIn(fields['notes']);
+  const notes = parseEvents(fields['notes']);
   const worker = textOf(fields['worker']) || notes?.[0]?.worker;
   if (notes === undefined || worker === undefined) return undefined;
   const number = (key: string): number => wholeOf(fields[key]) ?? 0;
   return {
     ...{ worker, namespace: textOf(fields['namespace']), podUid: textOf(fields['podUid']), notes },
     ...{ atMs: number('atMs'), startedAtMs: number('startedAtMs'), serial: number('serial') },
-    ...defined({ lostSinceMs: wholeOf(fields['lostSinceMs']), running: notesIn(fields['running']) }),
+    ...defined({ lostSinceMs: wholeOf(fields['lostSinceMs']), running: parseEvents(fields['running']) }),
     tracebacks: Object.fromEntries(
       Object.entries(fieldsOf(fields['tracebacks'])).map(([id, each]) => [
         id,
-        textOf(each, noteLimits.tracebackCharacters),
+        textOf(each, eventLimits.tracebackCharacters),
       ]),
     ),
   };
@@ -69,16 +69,16 @@ export function podOf(worker: string): string {
   return worker.slice(worker.lastIndexOf('@') + 1);
 }
 
-function notesIn(list: unknown): readonly AttemptNote[] | undefined {
-  return Array.isArray(list) ? list.map(noteOf).filter((note) => note !== undefined) : undefined;
+function parseEvents(list: unknown): readonly AttemptEvent[] | undefined {
+  return Array.isArray(list) ? list.map(parseEvent).filter((event) => event !== undefined) : undefined;
 }
 
-function noteOf(value: unknown): AttemptNote | undefined {
+function parseEvent(value: unknown): AttemptEvent | undefined {
   const fields = fieldsOf(value);
   const [attempt, beganAtMs] = [textOf(fields['attempt']), wholeOf(fields['beganAtMs'])];
   if (!Object.hasOwn(keptMs, attempt) || beganAtMs === undefined) return undefined;
-  const note: { -readonly [Key in keyof AttemptNote]: AttemptNote[Key] } = {
-    attempt: attempt as AttemptNote['attempt'],
+  const event: { -readonly [Key in keyof AttemptEvent]: AttemptEvent[Key] } = {
+    attempt: attempt as AttemptEvent['attempt'],
     id: textOf(fields['id']),
     task: textOf(fields['task']),
     queue: textOf(fields['queue']),
@@ -88,11 +88,11 @@ function noteOf(value: unknown): AttemptNote | undefined {
   };
   for (const key of ['endedAtMs', 'dueAtMs', 'untilMs'] as const) {
     const atMs = wholeOf(fields[key]);
-    if (atMs !== undefined) note[key] = atMs;
+    if (atMs !== undefined) event[key] = atMs;
   }
-  for (const key of ['stepId', 'mergedInto'] as const) if (fields[key] !== undefined) note[key] = textOf(fields[key]);
-  if (fields['error'] !== undefined) note.error = textOf(fields['error'], noteLimits.errorCharacters);
-  return note;
+  for (const key of ['stepId', 'mergedInto'] as const) if (fields[key] !== undefined) event[key] = textOf(fields[key]);
+  if (fields['error'] !== undefined) event.error = textOf(fields['error'], eventLimits.errorCharacters);
+  return event;
 }
 
 function textOf(value: unknown, characters = nameCharacters): string {

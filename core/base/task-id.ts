@@ -74,7 +74,7 @@ export function decodeTaskId(id: string): TaskIdFields | undefined {
 }
 
 /** The id of the marker that says that this message leaves no result. Undefined if `id` is not that of a `Message`. */
-export function noteIdOf(id: string): TaskId | undefined {
+export function noResultMarkerIdOf(id: string): TaskId | undefined {
   const fields = decodeTaskId(id);
   return fields?.kind === 'Message' ? encodeTaskId({ ...fields, kind: 'Note' }) : undefined;
 }

@@ -38,7 +38,7 @@ const heardWithinMs = 15_000;
  * Within this time a task that does not block that thread shows in an event. The end of a hold cannot wait longer,
  * because its run may have ended.
  */
-const notedWithinMs = 500;
+const eventWrittenWithinMs = 500;
 
 /**
  * Charges the idle time of pods, up to the point before which no later task can claim it. `accounts` must have all pods
@@ -112,7 +112,7 @@ function settled({ account, isMute }: LookedAt, heldFor: Hold | undefined, books
   const mayBeClaimed = lastRun === undefined || (lastRun !== '' && isLive(lastRun));
   const untilMs = nowMs - (mayBeClaimed ? costLimits.claimMs : heardWithinMs);
   if (isMute) booking.account.unknownUntilMs = Math.max(account.unknownUntilMs, untilMs);
-  else if (account.heldFor !== undefined) booking.idleUntil(nowMs - notedWithinMs);
+  else if (account.heldFor !== undefined) booking.idleUntil(nowMs - eventWrittenWithinMs);
   booking.account.heldFor = heldFor;
   booking.idleUntil(untilMs);
   return booking.account;

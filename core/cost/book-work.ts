@@ -1,10 +1,10 @@
 // Cost accounting for the busy time of a worker pod: charges its slot and GPU time to the attempts that it ran,
 // according to the worker's attempt events. Corrects for a skewed worker clock, and counts time as unknown where events
 // are missing.
-import { noteLimits } from '../attempts/attempt-note.ts';
+import { eventLimits } from '../attempts/attempt-note.ts';
 import type { FollowedWorker } from '../attempts/fold/follow-worker.ts';
 import type { BegunAttempt, EndedAttempt } from '../attempts/fold/recorded-attempt.ts';
-import type { NoteBatch } from '../attempts/note-batch.ts';
+import type { AttemptEventBatch } from '../attempts/note-batch.ts';
 import type { Charges } from './charges.ts';
 import { hearBatches } from './heard-batches.ts';
 import { Booking, type PodAccount, type Span } from './pod-account.ts';
@@ -13,7 +13,7 @@ import { Booking, type PodAccount, type Span } from './pod-account.ts';
 export interface PodWork {
   readonly before: Pick<FollowedWorker, 'serial' | 'startedAtMs'> | undefined;
   /** Empty if the worker was unresponsive and its attempts were abandoned. */
-  readonly batches: readonly NoteBatch[];
+  readonly batches: readonly AttemptEventBatch[];
   readonly running: readonly BegunAttempt[];
   readonly ended: readonly EndedAttempt[];
 }
@@ -81,8 +81,8 @@ function lastBefore(times: readonly number[], beforeMs: number): number {
  * Returns the time up to which all attempts are known. After a full batch, the next pass may read more events of the
  * same write. Those attempts began after the batch's last event, so nothing later than that is charged.
  */
-function reachOf(last: NoteBatch | undefined): { readonly heardUntilMs: number; readonly mostMs: number } {
-  if (last === undefined || last.notes.length < noteLimits.inBatch)
+function reachOf(last: AttemptEventBatch | undefined): { readonly heardUntilMs: number; readonly mostMs: number } {
+  if (last === undefined || last.notes.length < eventLimits.inBatch)
     return { heardUntilMs: last?.atMs ?? 0, mostMs: Infinity };
   const mostMs = last.notes.reduce((latest, { beganAtMs }) => Math.max(latest, beganAtMs), 0);
   return { heardUntilMs: mostMs, mostMs };
@@ -92,7 +92,7 @@ function reachOf(last: NoteBatch | undefined): { readonly heardUntilMs: number; 
  * Returns the correction for the worker's clock. A batch cannot have been written in the future or in a period that is
  * already charged, so such a timestamp shows that the clock is wrong.
  */
-function shiftOf({ shiftMs, bookedUntilMs, slots }: PodAccount, last: NoteBatch | undefined, nowMs: number): number {
+function shiftOf({ shiftMs, bookedUntilMs, slots }: PodAccount, last: AttemptEventBatch | undefined, nowMs: number): number {
   if (last === undefined || last.atMs === 0) return shiftMs;
   const atMs = last.atMs + shiftMs;
   const isWrong = atMs > nowMs + skewMs || (slots > 0 && atMs < bookedUntilMs - skewMs);

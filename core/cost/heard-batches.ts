@@ -1,12 +1,12 @@
 // Checks the sequence numbers of a worker's batches of attempt events for cost accounting: drops duplicates, and finds
 // gaps. After a gap it is uncertain which attempts are still running, until the worker's next snapshot lists them.
 import { rollCallTakesMs, type FollowedWorker } from '../attempts/fold/follow-worker.ts';
-import type { NoteBatch } from '../attempts/note-batch.ts';
+import type { AttemptEventBatch } from '../attempts/note-batch.ts';
 
 /** The result of checking the batches that one pass has read from a worker. Times are by the worker's clock. */
 export interface HeardBatches {
   /** The batches, without those that were read before. */
-  readonly batches: readonly NoteBatch[];
+  readonly batches: readonly AttemptEventBatch[];
   /** When the last batch that follows a gap was written. */
   readonly gapEndMs: number;
   /**
@@ -20,12 +20,12 @@ export interface HeardBatches {
 
 export function hearBatches(
   before: Pick<FollowedWorker, 'serial' | 'startedAtMs'> | undefined,
-  all: readonly NoteBatch[],
+  all: readonly AttemptEventBatch[],
   doubtedBeforeAtMs: number | undefined,
 ): HeardBatches {
   let { serial, startedAtMs } = before ?? { serial: 0, startedAtMs: 0 };
   let [gapEndMs, doubtedAtMs] = [-Infinity, doubtedBeforeAtMs];
-  const [batches, sureAtMs] = [[] as NoteBatch[], [] as number[]];
+  const [batches, sureAtMs] = [[] as AttemptEventBatch[], [] as number[]];
   for (const batch of all) {
     if (batch.startedAtMs !== startedAtMs) [serial, startedAtMs] = [0, batch.startedAtMs];
     else if (batch.serial !== 0 && batch.serial <= serial) continue;
@@ -38,7 +38,7 @@ export function hearBatches(
   return { batches, gapEndMs, doubtedAtMs, sureAtMs };
 }
 
-function followsGap({ serial, lostSinceMs }: NoteBatch, serialBefore: number): boolean {
+function followsGap({ serial, lostSinceMs }: AttemptEventBatch, serialBefore: number): boolean {
   return serial > serialBefore + 1 || lostSinceMs !== undefined;
 }
 
@@ -46,6 +46,6 @@ function followsGap({ serial, lostSinceMs }: NoteBatch, serialBefore: number): b
  * Whether the batch has a snapshot that ends the uncertainty. A snapshot says nothing about attempts that began just
  * before it.
  */
-function endsDoubt({ running, atMs }: NoteBatch, doubtedAtMs = -Infinity): boolean {
+function endsDoubt({ running, atMs }: AttemptEventBatch, doubtedAtMs = -Infinity): boolean {
   return running !== undefined && Math.abs(atMs - doubtedAtMs) > rollCallTakesMs;
 }

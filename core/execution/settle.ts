@@ -4,7 +4,7 @@
 import { isoOf } from '../base/iso-date.ts';
 import { nullText, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { ok, type Result } from '../base/result.ts';
-import { noteIdOf } from '../base/task-id.ts';
+import { noResultMarkerIdOf } from '../base/task-id.ts';
 import type { DecodeError } from '../celery/decode-error.ts';
 import { celeryException, encodeException } from '../celery/exception.ts';
 import { uniqueHeader } from '../celery/merged-call.ts';
@@ -85,7 +85,7 @@ function leavingsOf(message: TaskMessage, outcome: EndOutcome, context: SettleCo
     case 'Retried':
       return retry(message, outcome, context);
     case 'Ignored':
-      return { ...nothing, store: [...stateOf(message, outcome, context), ...noted(message, context)] };
+      return { ...nothing, store: [...stateOf(message, outcome, context), ...noResultMarker(message, context)] };
     case 'Revoked':
       return revoke(message, outcome.reason, context);
     case 'NotRegistered':
@@ -229,10 +229,10 @@ function stateOf(message: TaskMessage, { state }: Outcome & { kind: 'Ignored' },
  * As in Celery, nothing is stored under the id of an ignored task. A marker under a derived id notifies the engine that
  * it ended.
  */
-function noted(message: TaskMessage, { nowMs }: SettleContext): ResultMeta[] {
-  const noteId = noteIdOf(stepIdOf(message));
-  if (noteId === undefined) return [];
-  return [{ id: noteId, status: 'IGNORED', resultText: nullText, dateDone: isoOf(nowMs) }];
+function noResultMarker(message: TaskMessage, { nowMs }: SettleContext): ResultMeta[] {
+  const markerId = noResultMarkerIdOf(stepIdOf(message));
+  if (markerId === undefined) return [];
+  return [{ id: markerId, status: 'IGNORED', resultText: nullText, dateDone: isoOf(nowMs) }];
 }
 
 /** As in Celery, no errback is called. But the chord gets the failure, so that its body does not wait forever. */

@@ -2,7 +2,7 @@
 // `task_default_*` settings. Used to derive TaskQueues and routes from an existing app.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { settingOf, textSettingOf } from './celery-settings.ts';
-import type { Notes } from './notes.ts';
+import type { TranslationWarnings } from './notes.ts';
 import { usualDefaultQueue } from './task-queue-name.ts';
 import { isFields, named, type Fields } from './wire-signature.ts';
 
@@ -38,7 +38,7 @@ export function queueNameIn(value: unknown): string | undefined {
 }
 
 /** Reads `task_queues`, and the settings that apply to queues which it does not list. */
-export function readAppQueues(settings: Fields, notes: Notes): AppQueues {
+export function readAppQueues(settings: Fields, warnings: TranslationWarnings): AppQueues {
   const defaultQueue = textSettingOf(settings, 'task_default_queue') ?? usualDefaultQueue;
   const usual: Binding = {
     exchange: textSettingOf(settings, 'task_default_exchange') ?? defaultQueue,
@@ -49,7 +49,7 @@ export function readAppQueues(settings: Fields, notes: Notes): AppQueues {
   const ofAll = maxPriority === undefined ? {} : { 'x-max-priority': maxPriority };
   const ofType = (setting: string): Fields =>
     settingOf(settings, setting) === 'quorum' ? { 'x-queue-type': 'quorum' } : {};
-  const given = entriesIn(settingOf(settings, 'task_queues'), notes).map((entry) => queueOf(entry, usual, notes));
+  const given = entriesIn(settingOf(settings, 'task_queues'), warnings).map((entry) => queueOf(entry, usual, warnings));
   const own = { name: defaultQueue, arguments: ofType('task_default_queue_type'), bindings: [usual] };
   const listed = (given.length > 0 ? given : [own]).map((queue) => ({
     ...queue,
@@ -65,21 +65,21 @@ export function readAppQueues(settings: Fields, notes: Notes): AppQueues {
 
 type Entry = Fields & { readonly name: string };
 
-function entriesIn(value: unknown, notes: Notes): readonly Entry[] {
+function entriesIn(value: unknown, warnings: TranslationWarnings): readonly Entry[] {
   if (isFields(value))
     return Object.entries(value).flatMap(([name, options]) =>
-      isFields(options) ? [{ routing_key: name, ...options, name }] : entryIn(options, notes),
+      isFields(options) ? [{ routing_key: name, ...options, name }] : entryIn(options, warnings),
     );
-  return (Array.isArray(value) ? value : [value ?? []].flat()).flatMap((each: unknown) => entryIn(each, notes));
+  return (Array.isArray(value) ? value : [value ?? []].flat()).flatMap((each: unknown) => entryIn(each, warnings));
 }
 
-function entryIn(value: unknown, notes: Notes): readonly Entry[] {
+function entryIn(value: unknown, warnings: TranslationWarnings): readonly Entry[] {
   if (isFields(value) && typeof value['name'] === 'string') {
     if (!value['name'].startsWith('bcast.')) return [{ ...value, name: value['name'] }];
   } else if (typeof value === 'string') {
     const printed = [...value.matchAll(printedQueue)];
     if (printed.length > 0) {
-      notes.add(
+      warnings.add(
         'printed queues',
         'task_queues is given as text, which lacks queue_arguments; use celery inspect conf --json, or kubectl arpeggio init',
       );
@@ -92,14 +92,14 @@ function entryIn(value: unknown, notes: Notes): readonly Entry[] {
     }
   }
   const text = named(queueNameIn(value) ?? stringifyJson(value));
-  notes.add(`entry ${text}`, `task_queues has ${text}, which is no queue that a pool can serve, and is left out`);
+  warnings.add(`entry ${text}`, `task_queues has ${text}, which is no queue that a pool can serve, and is left out`);
   return [];
 }
 
-function queueOf(entry: Entry, usual: Binding, notes: Notes): AppQueue {
+function queueOf(entry: Entry, usual: Binding, warnings: TranslationWarnings): AppQueue {
   const { name, queue_arguments: given, bindings } = entry;
   if (entry['durable'] === false || entry['auto_delete'] === true || entry['exclusive'] === true)
-    notes.add(`transient ${name}`, `the queue ${named(name)} is declared as transient, and a TaskQueue is durable`);
+    warnings.add(`transient ${name}`, `the queue ${named(name)} is declared as transient, and a TaskQueue is durable`);
   const bound = Array.isArray(bindings) ? bindings.filter(isFields) : [];
   return {
     name,

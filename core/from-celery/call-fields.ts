@@ -8,7 +8,7 @@ import type { SentMessage } from '#core/canvas/sent.ts';
 import { reprHeaders } from '#core/celery/client-headers.ts';
 import { queueNameIn } from './app-queues.ts';
 import { momentOf, msIn, numberOf } from './celery-time.ts';
-import type { Notes } from './notes.ts';
+import type { TranslationWarnings } from './notes.ts';
 import { messageOptions, sentMessageIn, stampsIn, type MessageReading } from './sent-message.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { named, type Fields, type Parts } from './wire-signature.ts';
@@ -46,7 +46,7 @@ const mostInMessage = 255;
 
 /** Throws `Untranslatable` for an invalid option. */
 export function callFieldsOf(task: string, given: Parts, path: string, reading: OptionReading): TaskOptions {
-  noteOthers(given, path, reading.notes);
+  warnAboutUnsupported(given, path, reading.notes);
   const { routeNote, ...declared } = reading.declaredOf(task);
   const own = ownOptions(given);
   if (typeof routeNote === 'string' && !('queue' in own)) reading.notes.add(`route ${task}`, routeNote);
@@ -77,11 +77,11 @@ function retryIn(options: Fields, path: string, reading: OptionReading): TaskOpt
  * Turns the cache off for a task that hides its arguments. Viewers see the key of each cache entry, which is a digest
  * of the arguments, and could use it to verify a guess.
  */
-function cacheOf(options: Fields, { headers = {} }: SentMessage, path: string, notes: Notes): TaskOptions['cache'] {
+function cacheOf(options: Fields, { headers = {} }: SentMessage, path: string, warnings: TranslationWarnings): TaskOptions['cache'] {
   const policy = cachePolicyOf(options[cacheOption], path);
   const hiding = policy && reprHeaders.find((name) => headers[name] !== undefined);
   if (hiding === undefined) return policy;
-  notes.add(
+  warnings.add(
     'hidden cache',
     `${path} runs without its cache, whose key would let viewers guess what ${hiding} hides; remove ${hiding} or ${cacheOption}`,
   );
@@ -127,14 +127,14 @@ function givenQueue(value: unknown, path: string): string | undefined {
 }
 
 /** As in Celery, `countdown` takes precedence over `eta`. */
-function startOf(options: Fields, path: string, notes: Notes): TaskOptions {
+function startOf(options: Fields, path: string, notes: TranslationWarnings): TaskOptions {
   const { eta } = options;
   const countdown = numberIn(options, 'countdown', path) ?? 0;
   if (countdown > 0) return { countdownMs: msIn(countdown) };
   return countdown === 0 && isGiven(eta) ? { etaMs: momentOf(eta, { place: `${path}.options.eta`, notes }) } : {};
 }
 
-function expiryOf(expires: unknown, path: string, notes: Notes): Expiry | undefined {
+function expiryOf(expires: unknown, path: string, notes: TranslationWarnings): Expiry | undefined {
   const after = numberOf(expires);
   // A zero or negative duration, as `deadline - now` may give, expires the task. A spec cannot express such a duration.
   if (after !== undefined) return msIn(after) > 0 ? { afterMs: msIn(after) } : { atMs: 0 };
@@ -165,11 +165,11 @@ function isGiven(value: unknown): boolean {
   return value !== undefined && value !== null;
 }
 
-function noteOthers(options: Parts, path: string, notes: Notes): void {
+function warnAboutUnsupported(options: Parts, path: string, warnings: TranslationWarnings): void {
   const stamps = stampsIn(options);
   for (const [name, value] of options) {
     const isRead = translated.includes(name) || messageOptions.includes(name) || stamps.has(name);
     if (value.isNull || isRead || withoutMeaning.has(name)) continue;
-    notes.add(`option ${name}`, `${path} has the option ${named(name)}, which a Workflow leaves out`);
+    warnings.add(`option ${name}`, `${path} has the option ${named(name)}, which a Workflow leaves out`);
   }
 }

@@ -1,7 +1,7 @@
 // Parses the numbers, durations and datetimes in the options of Celery signatures.
 import { msOf } from '#core/base/iso-date.ts';
 import { isRawNumber, plainNumber, stringifyJson } from '#core/base/json-text.ts';
-import type { Notes } from './notes.ts';
+import type { TranslationWarnings } from './notes.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { isFields, named } from './wire-signature.ts';
 
@@ -24,7 +24,7 @@ export function spanOf(seconds: number): string {
 
 interface Read {
   readonly place: string;
-  readonly notes: Notes;
+  readonly notes: TranslationWarnings;
 }
 
 /**

@@ -5,7 +5,7 @@ import { defined } from '#core/base/defined.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
 import { readAppQueues, type AppQueues } from './app-queues.ts';
 import { settingOf } from './celery-settings.ts';
-import { Notes } from './notes.ts';
+import { TranslationWarnings } from './notes.ts';
 import { routeEntryFor, readRoutes, type CeleryRoutes } from './read-routes.ts';
 import { destinationOf } from './route-destination.ts';
 import { usualDefaultQueue } from './task-queue-name.ts';
@@ -43,7 +43,7 @@ export type DeclaredOptions = Readonly<Record<string, Fields>>;
 export function readDeclared(registered: unknown, conf: unknown): DeclaredOptions {
   const settings = isFields(conf) ? conf : {};
   const routes = readRoutes(settingOf(settings, 'task_routes'));
-  const queues = readAppQueues(settings, new Notes());
+  const queues = readAppQueues(settings, new TranslationWarnings());
   const lines = Array.isArray(registered) ? registered.filter((line) => typeof line === 'string') : [];
   return Object.fromEntries(
     lines.map((line) => {

@@ -2,7 +2,7 @@
  * Collects warnings about what a translation from Celery omitted or found ambiguous. Only the first warning of each
  * kind is kept.
  */
-export class Notes {
+export class TranslationWarnings {
   readonly #byKind = new Map<string, string>();
 
   add(kind: string, sentence: string): void {

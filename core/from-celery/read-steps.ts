@@ -4,7 +4,7 @@ import { JsonPart } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Steps } from '#core/canvas/element.ts';
 import { CopyLimit } from './copy-limit.ts';
-import type { Notes } from './notes.ts';
+import type { TranslationWarnings } from './notes.ts';
 import { relocateErrbacks } from './place-errbacks.ts';
 import { taskQueueName } from './task-queue-name.ts';
 import { translateElement, translateHandlers } from './translate-element.ts';
@@ -20,7 +20,7 @@ export interface StepSurroundings extends Partial<Omit<Reading, 'notes' | 'copyL
 }
 
 /** Throws `Untranslatable`. */
-export function readSteps(canvas: JsonPart, surroundings: StepSurroundings, notes: Notes): Steps {
+export function readSteps(canvas: JsonPart, surroundings: StepSurroundings, notes: TranslationWarnings): Steps {
   const {
     taskQueueOf = taskQueueName,
     declaredOf = () => ({}),

@@ -8,7 +8,7 @@ import { decodeTaskId } from '#core/base/task-id.ts';
 import { utf8Length } from '#core/base/utf8-length.ts';
 import type { SentMessage } from '#core/canvas/sent.ts';
 import { isTaskHeader } from '#core/celery/client-headers.ts';
-import type { Notes } from './notes.ts';
+import type { TranslationWarnings } from './notes.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { isGiven, named, noParts, partsOf, type Parts } from './wire-signature.ts';
 
@@ -28,7 +28,7 @@ export const messageOptions: readonly string[] = [
 ];
 
 export interface MessageReading {
-  readonly notes: Notes;
+  readonly notes: TranslationWarnings;
   /** Throws `Untranslatable` if no message can carry these headers of a task. */
   readonly checkHeaders: (headers: ReadonlyMap<string, JsonText>, path: string) => void;
 }

@@ -12,13 +12,13 @@ import { summariseProblems } from '#core/resources/spec-problem.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { folded } from './fold-members.ts';
 import { stepsWithoutHidden } from './hidden-arguments.ts';
-import { Notes } from './notes.ts';
+import { TranslationWarnings } from './notes.ts';
 import { readSteps, type StepSurroundings } from './read-steps.ts';
 import { shownSteps, type ShowValue } from './shown-spec.ts';
 import { shownValue, valuesThatFit } from './shown-value.ts';
 import { Untranslatable } from './untranslatable.ts';
 import type { Fields } from './wire-signature.ts';
-import { noteWhatYamlLoses } from './yaml-losses.ts';
+import { warnAboutYamlLosses } from './yaml-losses.ts';
 
 /** The annotation of a Workflow that holds the stamps of its canvas, as JSON. */
 export const stampsAnnotation = 'arpeggio.dev/celery-stamps';
@@ -52,11 +52,11 @@ export function translateCanvas(
   surroundings: Surroundings = {},
 ): Result<Translation, string> {
   const { run = {}, isForYaml = false } = surroundings;
-  const notes = new Notes();
+  const warnings = new TranslationWarnings();
   try {
-    const written = readSteps(typeof canvas === 'string' ? JsonPart.of(canvas) : canvas, surroundings, notes);
-    const shown = isForYaml ? shownAsYaml(written, run, notes) : shownAsObject(written, run);
-    return shown.ok ? ok({ ...shown.value, notes: notes.sentences, ...stampsOf(written.root) }) : shown;
+    const written = readSteps(typeof canvas === 'string' ? JsonPart.of(canvas) : canvas, surroundings, warnings);
+    const shown = isForYaml ? shownAsYaml(written, run, warnings) : shownAsObject(written, run);
+    return shown.ok ? ok({ ...shown.value, notes: warnings.sentences, ...stampsOf(written.root) }) : shown;
   } catch (error) {
     if (error instanceof Untranslatable) return fail(error.message);
     throw error;
@@ -70,15 +70,15 @@ function shownWith(steps: Steps, run: Fields, show: ShowValue, visible = stepsWi
   return parsed.ok ? ok({ ...steps, spec: parsed.value }) : fail(summariseProblems(parsed.error));
 }
 
-function shownAsYaml(written: Steps, run: Fields, notes: Notes): Shown {
-  for (const each of [written.root, ...written.finally]) noteWhatYamlLoses(each, notes);
+function shownAsYaml(written: Steps, run: Fields, warnings: TranslationWarnings): Shown {
+  for (const each of [written.root, ...written.finally]) warnAboutYamlLosses(each, warnings);
   const steps = { ...written, root: folded(written.root, 'Sayable') };
   const show: ShowValue = (text, task) =>
-    shownValue(text, (kind, clause) => notes.add(kind, `the arguments of ${task} hold ${clause}`));
+    shownValue(text, (kind, clause) => warnings.add(kind, `the arguments of ${task} hold ${clause}`));
   // YAML runs exactly what it shows, so nothing can be redacted.
   const shown = shownWith(steps, run, show, steps);
   if (shown.ok && stringifyJson(shown.value.spec).length > limits.specBytes)
-    notes.add(
+    warnings.add(
       'size',
       'the Workflow is larger than Kubernetes keeps, which is about 1.5 MiB; send the canvas to arpeggio.run',
     );

@@ -4,7 +4,7 @@ import { fail, ok, type Result } from '#core/base/result.ts';
 import { globsOverlap, isGlob, literalPrefixLength } from '#core/routing/glob.ts';
 import { queueNameIn, readAppQueues, type AppQueues } from './app-queues.ts';
 import { hasSetting, hiddenValue, settingOf } from './celery-settings.ts';
-import { Notes } from './notes.ts';
+import { TranslationWarnings } from './notes.ts';
 import { readRoutes, type CeleryRoutes, type RouteEntry } from './read-routes.ts';
 import { destinationOf } from './route-destination.ts';
 import { taskQueuesOfApp, type TranslatedQueue } from './task-queues-of-app.ts';
@@ -25,18 +25,18 @@ const askTheApp = 'kubectl arpeggio init asks the app itself';
 
 /** Accepts the output of `celery inspect conf --json`, the app's settings, or the bare `task_routes`. */
 export function translateRoutes(value: unknown): Result<TranslatedRoutes, string> {
-  const notes = new Notes();
-  const settings = settingsIn(value, notes);
+  const warnings = new TranslationWarnings();
+  const settings = settingsIn(value, warnings);
   if (settings === undefined)
     return fail(
       'is neither a canvas nor the settings of an app; write json.dumps(canvas), or celery -A app inspect conf --json',
     );
-  const app = readAppQueues(settings, notes);
+  const app = readAppQueues(settings, warnings);
   const read = readRoutes(settingOf(settings, 'task_routes'));
-  const routes = read.lines.flatMap((entry) => routeOf(entry, app, notes));
+  const routes = read.lines.flatMap((entry) => routeOf(entry, app, warnings));
   const names = new Set([
     ...routes.map(({ queue }) => queue),
-    ...queuesOfUnread(read, notes),
+    ...queuesOfUnread(read, warnings),
     ...app.listed.map(({ name }) => name),
     app.defaultQueue,
   ]);
@@ -44,9 +44,9 @@ export function translateRoutes(value: unknown): Result<TranslatedRoutes, string
     ...app.named(name),
     routes: routes.filter(({ queue }) => queue === name).map(({ pattern }) => pattern),
   }));
-  const queues = taskQueuesOfApp(routed, { ...app, leftOut: (sentence) => notes.add(sentence, sentence) });
-  noteOrder(routes, notes);
-  return ok({ queues, notes: notes.sentences });
+  const queues = taskQueuesOfApp(routed, { ...app, leftOut: (sentence) => warnings.add(sentence, sentence) });
+  warnAboutGlobOrder(routes, warnings);
+  return ok({ queues, notes: warnings.sentences });
 }
 
 const routingSettings = ['task_routes', 'task_queues', 'task_default_queue', 'task_queue_max_priority'];
@@ -55,47 +55,47 @@ function isSettings(value: Fields): boolean {
   return routingSettings.some((name) => hasSetting(value, name));
 }
 
-function settingsIn(value: unknown, notes: Notes): Fields | undefined {
+function settingsIn(value: unknown, warnings: TranslationWarnings): Fields | undefined {
   if (Array.isArray(value)) return { task_routes: value };
   if (!isFields(value)) return undefined;
   if (isSettings(value)) return value;
   const answers = Object.entries(value).filter(([name, answer]) => name.includes('@') && isFields(answer));
-  if (answers.length > 0) return firstAnswer(answers as [string, Fields][], notes);
+  if (answers.length > 0) return firstAnswer(answers as [string, Fields][], warnings);
   if (Object.keys(value).some((key) => /^(CELERY|BROKER)_|^(broker_url|result_backend)$/.test(key))) return value;
   const isRoutes = Object.values(value).every((route) => typeof route === 'string' || isFields(route));
   return isRoutes ? { task_routes: value } : undefined;
 }
 
 /** Each worker's reply to `inspect conf` is under its own name. Warns if their routes differ. */
-function firstAnswer(answers: readonly (readonly [string, Fields])[], notes: Notes): Fields {
+function firstAnswer(answers: readonly (readonly [string, Fields])[], warnings: TranslationWarnings): Fields {
   const [[worker, settings] = ['', {}], ...others] = answers.filter(([, answer]) => isSettings(answer));
   // Python prints a function with its address, which differs between workers.
   const routingOf = (answer: Fields): string =>
     JSON.stringify(routingSettings.map((name) => settingOf(answer, name))).replaceAll(/ at 0x\w+|bcast[.][\w-]+/g, '');
   const [other] = others.find(([, answer]) => routingOf(answer) !== routingOf(settings)) ?? [];
   if (other !== undefined)
-    notes.add(
+    warnings.add(
       'workers',
       `${named(other)} has other routes than ${named(worker)}, and is left out; ask it alone with -d`,
     );
   return settings;
 }
 
-function routeOf({ pattern, options }: RouteEntry, app: AppQueues, notes: Notes): readonly CeleryRoute[] {
+function routeOf({ pattern, options }: RouteEntry, app: AppQueues, warnings: TranslationWarnings): readonly CeleryRoute[] {
   const route = `the route of ${named(pattern)}`;
   const found = destinationOf(options, app);
   if (!found.ok) {
-    notes.add(`route ${pattern}`, `${route} is left out, because ${found.error}; ${askTheApp}`);
+    warnings.add(`route ${pattern}`, `${route} is left out, because ${found.error}; ${askTheApp}`);
     return [];
   }
   const { queue, routing_key: key, ...others } = options;
   if (queueNameIn(queue) === undefined && typeof key === 'string' && found.value === app.defaultQueue)
-    notes.add(
+    warnings.add(
       `key ${pattern}`,
       `${route} has the routing key ${named(key)} and no queue, so Celery sends it to the default queue ${named(found.value)}`,
     );
   for (const other of Object.keys(others).filter((name) => !name.startsWith('exchange')))
-    notes.add(
+    warnings.add(
       `option ${other} of ${pattern}`,
       `${route} sets ${named(other)}, which a TaskQueue cannot; set it where the task is called`,
     );
@@ -103,21 +103,21 @@ function routeOf({ pattern, options }: RouteEntry, app: AppQueues, notes: Notes)
 }
 
 /** Warns about the routes that only Python can evaluate, and returns the queues that they name. */
-function queuesOfUnread({ functions, expressions }: CeleryRoutes, notes: Notes): readonly string[] {
+function queuesOfUnread({ functions, expressions }: CeleryRoutes, warnings: TranslationWarnings): readonly string[] {
   for (const router of functions)
-    notes.add(
+    warnings.add(
       `router ${router}`,
       `task_routes has ${named(router)}, which only Celery can ask, so its queues may be missing; ${askTheApp}`,
     );
   for (const { pattern } of expressions)
-    notes.add(`pattern ${pattern}`, `the route ${named(pattern)} is no name and no glob with * or ?; ${askTheApp}`);
+    warnings.add(`pattern ${pattern}`, `the route ${named(pattern)} is no name and no glob with * or ?; ${askTheApp}`);
   return expressions
     .flatMap(({ options }) => queueNameIn(options['queue']) ?? [])
     .filter((name) => name !== hiddenValue);
 }
 
 /** Celery takes the first glob that matches, but TaskQueues take the one with the longest literal prefix. */
-function noteOrder(routes: readonly CeleryRoute[], notes: Notes): void {
+function warnAboutGlobOrder(routes: readonly CeleryRoute[], warnings: TranslationWarnings): void {
   const globs = routes.filter(({ pattern }) => isGlob(pattern));
   for (const [at, later] of globs.entries())
     for (const first of globs.slice(0, at))
@@ -126,7 +126,7 @@ function noteOrder(routes: readonly CeleryRoute[], notes: Notes): void {
         literalPrefixLength(later.pattern) >= literalPrefixLength(first.pattern) &&
         globsOverlap(first.pattern, later.pattern)
       )
-        notes.add(
+        warnings.add(
           `order ${later.pattern}`,
           `Celery sends what both ${first.pattern} and ${later.pattern} match to ${named(first.queue)}, because that line is the first; TaskQueues ask for the longest beginning, so write such tasks out`,
         );

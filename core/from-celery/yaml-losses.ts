@@ -4,14 +4,14 @@ import { JsonPart } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';
 import { tasksIn } from '#core/canvas/inner-elements.ts';
-import type { Notes } from './notes.ts';
+import type { TranslationWarnings } from './notes.ts';
 import { named } from './wire-signature.ts';
 
 const wayOut = 'send the canvas to arpeggio.run if that matters';
 
-export function noteWhatYamlLoses(root: Element, notes: Notes): void {
+export function warnAboutYamlLosses(root: Element, warnings: TranslationWarnings): void {
   for (const element of tasksIn(root))
-    for (const [kind, loss] of lossesOf(element)) notes.add(kind, `${named(element.task)} has ${loss}; ${wayOut}`);
+    for (const [kind, loss] of lossesOf(element)) warnings.add(kind, `${named(element.task)} has ${loss}; ${wayOut}`);
 }
 
 function lossesOf({ args, kwargs, sent = {} }: TaskElement): readonly (readonly [kind: string, loss: string])[] {

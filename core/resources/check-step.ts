@@ -43,11 +43,11 @@ export function checkStep(fields: Fields, path: string, at: StepAt, isSibling: b
   if (walk.problems.length > had) return;
   const { name, when, dependsOn } = fields;
   if (dependsOn !== undefined && !isSibling) refuse(walk, `${path}.dependsOn`, misplacedDependsOn);
-  if (typeof name === 'string') noteName(name, path, at);
+  if (typeof name === 'string') registerName(name, path, at);
   if (typeof when === 'string') checkWhen(when, `${path}.when`, at);
 }
 
-function noteName(name: string, path: string, { walk, spot }: At): void {
+function registerName(name: string, path: string, { walk, spot }: At): void {
   const other = walk.names.get(name);
   if (other === undefined) walk.names.set(name, { path, spot });
   else

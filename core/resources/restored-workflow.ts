@@ -16,24 +16,24 @@ export const ranAnnotation = 'arpeggio.dev/ran';
 export const restoreLabel = 'velero.io/restore-name';
 
 /** A run that is shorter than this is marked only at its end, which saves a write. */
-const noteRunningAfterMs = 10_000;
+const markRunningAfterMs = 10_000;
 /**
  * Delays the final marker, so that it does not compete with the last status write. A Workflow that is deleted at once
  * needs none.
  */
-const noteEndAfterMs = 5_000;
+const markEndAfterMs = 5_000;
 
 const unended = 'Running';
 
 /** Returns the marker that a Workflow should have now. */
-export function ranNoteOf({ metadata: { name, uid }, status }: Workflow): string {
+export function ranMarkerOf({ metadata: { name, uid }, status }: Workflow): string {
   return `${name} ${uid} ${status?.finishedAt === undefined ? unended : (status.state ?? unended)}`;
 }
 
 /** Returns when that marker should be written, in epoch milliseconds. */
-export function ranNoteDueAtMs({ metadata, status }: Workflow): number {
-  if (status?.finishedAt === undefined) return msOf(metadata.creationTimestamp) + noteRunningAfterMs;
-  return msOf(status.finishedAt) + noteEndAfterMs;
+export function ranMarkerDueAtMs({ metadata, status }: Workflow): number {
+  if (status?.finishedAt === undefined) return msOf(metadata.creationTimestamp) + markRunningAfterMs;
+  return msOf(status.finishedAt) + markEndAfterMs;
 }
 
 /**
@@ -42,14 +42,14 @@ export function ranNoteDueAtMs({ metadata, status }: Workflow): number {
  */
 export function restoredState({ metadata, status }: Workflow): string | undefined {
   if (status?.home !== undefined) return undefined;
-  const note = metadata.annotations?.[ranAnnotation];
-  if (note !== undefined) return stateIn(note, metadata);
+  const marker = metadata.annotations?.[ranAnnotation];
+  if (marker !== undefined) return stateIn(marker, metadata);
   return metadata.labels?.[restoreLabel] === undefined ? undefined : '';
 }
 
 /** Returns the state in a marker that reveals a restore. A copy under another name counts as a new Workflow. */
-function stateIn(note: string, metadata: Workflow['metadata']): string | undefined {
-  const [name, uid, state = ''] = note.split(' ');
+function stateIn(marker: string, metadata: Workflow['metadata']): string | undefined {
+  const [name, uid, state = ''] = marker.split(' ');
   return name === metadata.name && uid !== metadata.uid ? state : undefined;
 }
 

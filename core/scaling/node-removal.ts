@@ -8,7 +8,7 @@ export interface Spell {
 }
 
 /** What a pod's annotations say to programs that remove nodes. Undefined until the pod is first annotated. */
-export type EvictionNote = 'Busy' | 'Idle';
+export type EvictionState = 'Busy' | 'Idle';
 
 /** A pod is marked as busy only after this time, because tasks of a few seconds are not worth a write. */
 const busyAfterMs = 10_000;
@@ -24,13 +24,13 @@ export function continuedSpell(before: Spell | undefined, isBusy: boolean, nowMs
 }
 
 /** Returns the annotation to write now, or else when to check again. Both are absent if the annotations are correct. */
-export function decideNote(
+export function decideEvictionState(
   { isBusy, sinceMs }: Spell,
-  noted: EvictionNote | undefined,
+  annotated: EvictionState | undefined,
   nowMs: number,
-): { readonly note?: EvictionNote; readonly atMs?: number } {
+): { readonly note?: EvictionState; readonly atMs?: number } {
   const note = isBusy ? 'Busy' : 'Idle';
-  if (note === noted) return {};
+  if (note === annotated) return {};
   const atMs = sinceMs + (isBusy ? busyAfterMs : idleAfterMs);
   return atMs <= nowMs ? { note } : { atMs };
 }

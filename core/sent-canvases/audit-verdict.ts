@@ -1,6 +1,6 @@
 // Decides what the operator's audit does with a live worker-driven run: conclude it, leave it to its workers, or take
 // it over into the engine. A takeover is always safe, and only costs more.
-import type { AttemptNote } from '#core/attempts/attempt-note.ts';
+import type { AttemptEvent } from '#core/attempts/attempt-note.ts';
 import { endsStep, goesOn } from '#core/workflow/decide/observe-note.ts';
 import { isComplete, sentAtMsOf, type RecordedStep, type RunRecord } from './run-record.ts';
 
@@ -36,7 +36,7 @@ function judgeComplete({ owner, isCancelled }: RunRecord): RecordVerdict {
 
 /** What the result store holds for a step in flight. */
 export interface StepEvidence {
-  readonly note: AttemptNote | undefined;
+  readonly note: AttemptEvent | undefined;
   readonly hasEnded: boolean;
   /**
    * A worker has just claimed the end of a preceding step and not yet stored its result, so it may still be publishing

@@ -8,7 +8,7 @@ import { limits } from '#core/base/limits.ts';
 import type { Canvas, TaskElement } from '#core/canvas/element.ts';
 import { tasksIn } from '#core/canvas/inner-elements.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
-import { Notes } from '#core/from-celery/notes.ts';
+import { TranslationWarnings } from '#core/from-celery/notes.ts';
 import { readSteps } from '#core/from-celery/read-steps.ts';
 import { taskQueueName } from '#core/from-celery/task-queue-name.ts';
 import { Untranslatable } from '#core/from-celery/untranslatable.ts';
@@ -69,14 +69,14 @@ export class DirectPlanner {
       taskQueueOf: (queue: string) => this.#namesByWireName.get(queue) ?? taskQueueName(queue),
       declaredOf: (task: string) => (Object.hasOwn(declared, task) ? (declared[task] ?? {}) : {}),
     };
-    const notes = new Notes();
+    const warnings = new TranslationWarnings();
     try {
-      const steps = readSteps(signature, surroundings, notes);
+      const steps = readSteps(signature, surroundings, warnings);
       const optional = {
         parentId: parentId ?? undefined,
         headers: headers.size === 0 ? undefined : Object.fromEntries(headers),
       };
-      return notes.sentences.length > 0 ? undefined : { ...steps, sent: { id, ...defined(optional) } };
+      return warnings.sentences.length > 0 ? undefined : { ...steps, sent: { id, ...defined(optional) } };
     } catch (error) {
       if (error instanceof Untranslatable) return undefined;
       throw error;

@@ -46,7 +46,7 @@ const SHORTEST_RATE_MS = 10_000;
 const MOST_POINTS = 200;
 
 /** Adds a reading. Starts over if there is no earlier one, or if the counter was reset. */
-export function noteFlow(before: QueueFlow | undefined, reading: FlowReading): QueueFlow {
+export function recordFlowReading(before: QueueFlow | undefined, reading: FlowReading): QueueFlow {
   const { atMs, waiting, taken } = reading;
   if (before === undefined || taken < before.taken) {
     const came = waiting + taken;
@@ -56,11 +56,11 @@ export function noteFlow(before: QueueFlow | undefined, reading: FlowReading): Q
   if (isStill(before, reading)) return { ...before, stillUntilMs: atMs };
   const { stillUntilMs, ...known } = before;
   return stillUntilMs === undefined
-    ? noteChange(known, reading)
-    : noteChange(noteChange(known, { atMs: stillUntilMs, waiting: 0, taken: before.taken }), reading);
+    ? recordChange(known, reading)
+    : recordChange(recordChange(known, { atMs: stillUntilMs, waiting: 0, taken: before.taken }), reading);
 }
 
-function noteChange(before: QueueFlow, { atMs, waiting, taken }: FlowReading): QueueFlow {
+function recordChange(before: QueueFlow, { atMs, waiting, taken }: FlowReading): QueueFlow {
   const { came } = before.points.at(-1) ?? { came: 0 };
   const latest = [...before.latest, waiting + taken + before.withdrawn].slice(-SETTLED_AFTER);
   const gone = goneSince(before, { came, latest, atMs });

@@ -32,23 +32,23 @@ export function busiestText(backlog: BacklogFields): string | undefined {
  * Returns what keeps the key rules of a queue from doing what their author expects, beyond what its status already
  * says.
  */
-export function keyNotes(queue: QueueSeen, backlog: BacklogFields): readonly Why[] {
+export function keyRuleWarnings(queue: QueueSeen, backlog: BacklogFields): readonly Why[] {
   const { metadata } = queue;
   const { busiestKeys = [], keys, beyondMaxParked } = backlog;
   const [name, command] = [`TaskQueue ${metadata.name}`, editCommand('taskqueues', metadata)];
   const tasksIn = (wanted: BusyKey['line']): number =>
     busiestKeys.reduce((sum, { line, waiting, running }) => sum + (line === wanted ? waiting + running : 0), 0);
-  const notes = (backlog.cycles ?? []).map((cycle) => whyCycle(cycle, metadata));
+  const warnings = (backlog.cycles ?? []).map((cycle) => whyCycle(cycle, metadata));
   if (beyondMaxParked !== undefined) {
     const sentence = `maxParked of ${name} is reached, so ${tasksWait(beyondMaxParked)} in RabbitMQ, where keys take no turns; raise it if Redis has the memory`;
-    notes.push({ cause: 'MaxParked', sentence, command });
+    warnings.push({ cause: 'MaxParked', sentence, command });
   }
   if (tasksIn('Unreadable') > 0) {
     const sentence = `${name} cannot read the key of ${numberText(tasksIn('Unreadable'))} of its tasks; ${unreadableWayOut}`;
-    notes.push({ sentence, command });
+    warnings.push({ sentence, command });
   }
   // If other tasks have keys, those without one are most likely meant to have none.
-  return keys === 0 && tasksIn('NoKey') > 0 ? [...notes, ...wrongPath(queue)] : notes;
+  return keys === 0 && tasksIn('NoKey') > 0 ? [...warnings, ...wrongPath(queue)] : warnings;
 }
 
 /**

@@ -2,19 +2,19 @@
 // operator aggregates. The latest event of each Workflow task is also stored under its own key and published, because
 // the engine acts on it.
 import type { Redis } from 'ioredis';
-import { keptMs, noteLimits, type AttemptNote } from '#core/attempts/attempt-note.ts';
-import type { NoteBatch } from '#core/attempts/note-batch.ts';
+import { keptMs, eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
+import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { reserveLua } from '../brokers/lua-scripts.ts';
 import { redisScript } from '../redis/redis-script.ts';
 
 /** The attempt events that a worker writes in one script call. */
-export interface NoteWrite {
+export interface AttemptEventWrite {
   /** The batch to append to the attempt event list. */
-  readonly batch: NoteBatch | undefined;
+  readonly batch: AttemptEventBatch | undefined;
   /** The latest event of each Workflow task, by the id under which the operator looks it up. */
-  readonly latest: ReadonlyMap<string, AttemptNote>;
+  readonly latest: ReadonlyMap<string, AttemptEvent>;
 }
 
 /**
@@ -27,7 +27,7 @@ export const recordBytesKey = 'arp:record:bytes';
  * ARGV: the batch or '', then for each further key an event, the start time of its attempt, and its TTL. Those keys are
  * named and published like results, so the operator receives them on its existing subscription.
  */
-export const writeNotesScript = `${reserveLua}
+export const writeAttemptEventsScript = `${reserveLua}
 local record, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
 -- Runs need these notes to go on, so they may use the reserve. The batch may not: its number shows the gap.
 if #KEYS > 2 and isRedisFull(record) and useReserve(record) then batch = '' end
@@ -42,7 +42,7 @@ end
 if batch == '' then return end
 if redis.call('LPUSH', record, batch) == 1 then redis.call('DEL', bytesKey) end
 local bytes = redis.call('INCRBY', bytesKey, #batch)
-while bytes > ${noteLimits.recordBytes} do
+while bytes > ${eventLimits.recordBytes} do
   local oldest = redis.call('RPOP', record)
   if not oldest then break end
   bytes = redis.call('DECRBY', bytesKey, #oldest)
@@ -51,7 +51,7 @@ redis.call('EXPIRE', record, 86400)
 redis.call('EXPIRE', bytesKey, 86400)
 `;
 
-const writeNotes = redisScript(writeNotesScript);
+const writeAttemptEvents = redisScript(writeAttemptEventsScript);
 
 /** Writes attempt events to the results Redis. */
 export class AttemptRecord {
@@ -64,14 +64,14 @@ export class AttemptRecord {
     this.#prefix = prefix;
   }
 
-  async write({ batch, latest }: NoteWrite): Promise<void> {
+  async write({ batch, latest }: AttemptEventWrite): Promise<void> {
     const start = resultKeyPrefixesOf(this.#prefix)[0] + resultKeyPrefix;
     const keys = [
       this.#prefix + recordKey,
       this.#prefix + recordBytesKey,
       ...[...latest.keys()].map((id) => start + id),
     ];
-    const each = [...latest.values()].flatMap((note) => [JSON.stringify(note), note.beganAtMs, keptMs[note.attempt]]);
-    await writeNotes.run(this.#client, keys, [batch === undefined ? '' : JSON.stringify(batch), ...each]);
+    const each = [...latest.values()].flatMap((event) => [JSON.stringify(event), event.beganAtMs, keptMs[event.attempt]]);
+    await writeAttemptEvents.run(this.#client, keys, [batch === undefined ? '' : JSON.stringify(batch), ...each]);
   }
 }

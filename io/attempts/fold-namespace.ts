@@ -10,7 +10,7 @@ import type { SilenceVerdict } from '#core/attempts/fold/silent-worker.ts';
 import { addTally, emptyTally } from '#core/attempts/fold/tally.ts';
 import { nameAttempts, withAttempts } from '#core/attempts/fold/task-profile.ts';
 import { ringEntriesOf, tallyBySteps, type RingEntry } from '#core/attempts/fold/time-steps.ts';
-import { podOf, type NoteBatch } from '#core/attempts/note-batch.ts';
+import { podOf, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import type { PodWork } from '#core/cost/book-work.ts';
 import { foldCost, type CostSurroundings, type FoldedCost } from '../cost/fold-cost.ts';
 import type { KeptAttempts } from './kept-attempts.ts';
@@ -46,7 +46,7 @@ interface Folding {
 /** Returns the Redis commands that apply the event batches of one namespace. It writes nothing itself. */
 export async function foldNamespace(
   namespace: FoldedNamespace,
-  batches: readonly NoteBatch[],
+  batches: readonly AttemptEventBatch[],
   time: Pick<Folding, 'nowMs' | 'maxAgeMs'>,
 ): Promise<{ readonly writes: readonly Write[]; readonly byName: ByName; readonly cost: FoldedCost | undefined }> {
   const { kept } = namespace;
@@ -82,14 +82,14 @@ async function addEnded(folding: Folding): Promise<ByName> {
 async function followWorkers(
   folding: Folding,
   { cluster, judge }: FoldedNamespace,
-  batches: readonly NoteBatch[],
+  batches: readonly AttemptEventBatch[],
 ): Promise<void> {
   const { kept, nowMs, tracebacks, works } = folding;
   const byPod = Map.groupBy(batches, ({ worker }) => podOf(worker));
   const known = await kept.read('workers', judge === undefined ? [...byPod.keys()] : undefined);
   const verdicts = new Map<string, SilenceVerdict>();
   for (const [pod, own] of byPod) {
-    const followed = followWorker(known.get(pod), own as [NoteBatch], { cluster, nowMs });
+    const followed = followWorker(known.get(pod), own as [AttemptEventBatch], { cluster, nowMs });
     verdicts.set(pod, followed);
     for (const [name, text] of followed.tracebacks) tracebacks.set(name, text);
   }

@@ -2,14 +2,14 @@
 // by namespace, and commits all writes atomically. It also records gaps, the periods for which events were lost.
 import { withGaps, type RecordGap } from '#core/attempts/fold/record-gaps.ts';
 import type { EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
-import { decodeBatch, type NoteBatch } from '#core/attempts/note-batch.ts';
+import { decodeBatch, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import type { CostSurroundings, FoldedCost } from '../cost/fold-cost.ts';
 import { foldNamespace, type FoldedNamespace } from './fold-namespace.ts';
 import type { RecordTurns, Turn, Write } from './record-turns.ts';
 
 export interface TurnSurroundings {
   /** Returns undefined if the batch's namespace is unknown, or may not use this event list. */
-  readonly namespaceOf: (batch: NoteBatch) => string | undefined;
+  readonly namespaceOf: (batch: AttemptEventBatch) => string | undefined;
   readonly open: (namespace: string) => Promise<FoldedNamespace>;
   /** The namespaces in which to check workers that wrote no events. Applies only if this pass empties the list. */
   readonly swept?: readonly string[];
@@ -49,7 +49,7 @@ export async function foldTurn(turns: RecordTurns, surroundings: TurnSurrounding
 }
 
 async function foldNamespaces(
-  byNamespace: ReadonlyMap<string | undefined, readonly (NoteBatch | undefined)[]>,
+  byNamespace: ReadonlyMap<string | undefined, readonly (AttemptEventBatch | undefined)[]>,
   { open, swept = [], idle = new Map(), nowMs, maxAgeMs = Infinity }: TurnSurroundings,
 ): Promise<Pick<FoldedTurn, 'ended' | 'costs'> & { readonly writes: readonly Write[] }> {
   const ended = new Map<string, ReadonlyMap<string, readonly EndedAttempt[]>>();
@@ -75,14 +75,14 @@ interface Span {
   readonly lastMs: number;
 }
 
-function spanOf(batches: readonly (NoteBatch | undefined)[], nowMs: number): Span {
+function spanOf(batches: readonly (AttemptEventBatch | undefined)[], nowMs: number): Span {
   const times = batches.flatMap((batch) => (batch === undefined ? [] : [Math.min(nowMs, timeOf(batch))]));
   return { firstMs: times[0] ?? nowMs, lastMs: times.at(-1) ?? nowMs };
 }
 
 function gapsOf(
   { isWhole, progress }: Turn,
-  byNamespace: ReadonlyMap<string | undefined, readonly (NoteBatch | undefined)[]>,
+  byNamespace: ReadonlyMap<string | undefined, readonly (AttemptEventBatch | undefined)[]>,
   { firstMs, lastMs }: Span,
   noticed: readonly RecordGap[] = [],
 ): readonly RecordGap[] {
@@ -99,6 +99,6 @@ function gapsOf(
   return gaps;
 }
 
-function timeOf({ atMs, notes: [first] }: NoteBatch): number {
+function timeOf({ atMs, notes: [first] }: AttemptEventBatch): number {
   return atMs || (first?.endedAtMs ?? first?.beganAtMs ?? Infinity);
 }

@@ -29,7 +29,7 @@ export class Inquiry {
   }
 
   /** Call it after each connect and reconnect. */
-  noteConnected(): void {
+  markConnected(): void {
     this.#connectedAtMs = Date.now();
   }
 

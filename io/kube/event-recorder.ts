@@ -12,7 +12,7 @@ import { apiVersionOf, collectionPath, objectPath, type Resource, resources } fr
  * A Kubernetes event, as `kubectl describe` shows it. Nothing may depend on it, and it never contains arguments or
  * results.
  */
-export interface EventNote {
+export interface KubeEventInput {
   readonly resource: Resource;
   readonly regarding: KubeObject;
   readonly type: 'Normal' | 'Warning';
@@ -68,23 +68,23 @@ export class EventRecorder {
     this.#options = options;
   }
 
-  recordEvent(note: EventNote): void {
+  recordEvent(event: KubeEventInput): void {
     const { nowMs: clock = Date.now, newId = randomUUID } = this.#options;
     const nowMs = clock();
-    const key = [note.regarding.metadata.uid, note.type, note.reason, note.message].join('\n');
+    const key = [event.regarding.metadata.uid, event.type, event.reason, event.message].join('\n');
     const series = this.#series.get(key);
     if (series !== undefined && nowMs - series.sentAtMs < seriesMs) {
       series.count += 1;
-      if (nowMs - series.sentAtMs >= countEveryMs) this.#writeCount(note, series, nowMs);
+      if (nowMs - series.sentAtMs >= countEveryMs) this.#writeCount(event, series, nowMs);
       return;
     }
-    if (this.#isBusy(namespaceOf(note)) || !this.#spend(note.regarding.metadata.uid ?? '', nowMs)) return;
-    const name = `${note.regarding.metadata.name.slice(0, 200)}.${newId().slice(0, 13)}`;
+    if (this.#isBusy(namespaceOf(event)) || !this.#spend(event.regarding.metadata.uid ?? '', nowMs)) return;
+    const name = `${event.regarding.metadata.name.slice(0, 200)}.${newId().slice(0, 13)}`;
     remember(this.#series, key, { name, count: 1, sentAtMs: nowMs });
-    this.#write(note, {
+    this.#write(event, {
       method: 'POST',
-      path: collectionPath(resources.events, namespaceOf(note)),
-      body: stringifyJson(this.#eventOf(note, name, nowMs)),
+      path: collectionPath(resources.events, namespaceOf(event)),
+      body: stringifyJson(this.#eventOf(event, name, nowMs)),
     });
   }
 
@@ -93,51 +93,51 @@ export class EventRecorder {
     while (this.#writes.size > 0) await Promise.all(this.#writes);
   }
 
-  #writeCount(note: EventNote, series: Series, nowMs: number): void {
+  #writeCount(event: KubeEventInput, series: Series, nowMs: number): void {
     series.sentAtMs = nowMs;
-    this.#write(note, {
+    this.#write(event, {
       method: 'PATCH',
-      path: objectPath(resources.events, { namespace: namespaceOf(note), name: series.name }),
+      path: objectPath(resources.events, { namespace: namespaceOf(event), name: series.name }),
       contentType: 'application/merge-patch+json',
       body: stringifyJson({ series: { count: series.count, lastObservedTime: microTime(nowMs) } }),
     });
   }
 
-  #eventOf(note: EventNote, name: string, nowMs: number): object {
-    const { metadata } = note.regarding;
+  #eventOf(event: KubeEventInput, name: string, nowMs: number): object {
+    const { metadata } = event.regarding;
     return {
       apiVersion: apiVersionOf(resources.events),
       kind: resources.events.kind,
-      metadata: { name, namespace: namespaceOf(note) },
+      metadata: { name, namespace: namespaceOf(event) },
       eventTime: microTime(nowMs),
       reportingController: 'arpeggio.dev/operator',
       reportingInstance: this.#options.instance.slice(0, 128),
-      action: note.action,
-      reason: note.reason,
+      action: event.action,
+      reason: event.reason,
       regarding: {
-        apiVersion: apiVersionOf(note.resource),
-        kind: note.resource.kind,
+        apiVersion: apiVersionOf(event.resource),
+        kind: event.resource.kind,
         name: metadata.name,
-        namespace: namespaceOf(note),
+        namespace: namespaceOf(event),
         uid: metadata.uid,
         resourceVersion: metadata.resourceVersion,
       },
-      note: shortened(plainLine(note.message)),
-      type: note.type,
+      note: shortened(plainLine(event.message)),
+      type: event.type,
     };
   }
 
-  #write(note: EventNote, request: Parameters<KubeClient['call']>[0]): void {
+  #write(event: KubeEventInput, request: Parameters<KubeClient['call']>[0]): void {
     const { client, log } = this.#options;
     const writing = client.call(request).then(
       () => undefined,
-      (error: unknown) => log.debug({ reason: note.reason, err: error }, 'an event could not be written'),
+      (error: unknown) => log.debug({ reason: event.reason, err: error }, 'an event could not be written'),
     );
     this.#writes.add(writing);
-    this.#count(namespaceOf(note), 1);
+    this.#count(namespaceOf(event), 1);
     void writing.finally(() => {
       this.#writes.delete(writing);
-      this.#count(namespaceOf(note), -1);
+      this.#count(namespaceOf(event), -1);
     });
   }
 
@@ -169,8 +169,8 @@ function shortened(text: string): string {
   return bytes.toString('utf8', 0, end);
 }
 
-function namespaceOf(note: EventNote): string {
-  return note.regarding.metadata.namespace ?? 'default';
+function namespaceOf(event: KubeEventInput): string {
+  return event.regarding.metadata.namespace ?? 'default';
 }
 
 /** Adds an entry, and drops the oldest one when there are too many. */

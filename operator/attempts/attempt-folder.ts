@@ -4,7 +4,7 @@
 import { judgeSilence, type SilenceVerdict } from '#core/attempts/fold/silent-worker.ts';
 import type { FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
 import type { RecordGap } from '#core/attempts/fold/record-gaps.ts';
-import { podOf, type NoteBatch } from '#core/attempts/note-batch.ts';
+import { podOf, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import type { FoldedNamespace } from '#io/attempts/fold-namespace.ts';
 import { foldTurn, type TurnSurroundings } from '#io/attempts/fold-turn.ts';
 import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
@@ -137,7 +137,7 @@ export class AttemptFolder {
   }
 
   /** Workers of earlier versions name no namespace, so it is found from their pod. */
-  #namespaceOf({ namespace, worker }: NoteBatch): string | undefined {
+  #namespaceOf({ namespace, worker }: AttemptEventBatch): string | undefined {
     const allowed = this.#allowed;
     if (namespace !== '') return allowed.includes(namespace) ? namespace : undefined;
     const found = allowed.filter(

@@ -3,12 +3,12 @@
 import type { ConnectionRef } from './connection-state.ts';
 
 /** Accepts a job's finding for a connection. Undefined clears the finding. */
-export interface Noting<T> {
-  note(ref: ConnectionRef, found: T | undefined): void;
+export interface FindingSink<T> {
+  record(ref: ConnectionRef, found: T | undefined): void;
 }
 
 /** The latest finding of one background job for each connection. */
-export class ConnectionBoard<T> implements Noting<T> {
+export class ConnectionBoard<T> implements FindingSink<T> {
   readonly #byNamespace = new Map<string, Map<string, T>>();
   readonly #listeners = new Set<(ref: ConnectionRef) => void>();
 
@@ -20,7 +20,7 @@ export class ConnectionBoard<T> implements Noting<T> {
     return [...(this.#byNamespace.get(namespace)?.values() ?? [])];
   }
 
-  note(ref: ConnectionRef, found: T | undefined): void {
+  record(ref: ConnectionRef, found: T | undefined): void {
     if (found === this.get(ref)) return;
     const byName = this.#byNamespace.get(ref.namespace) ?? new Map<string, T>();
     if (found === undefined) byName.delete(ref.name);

@@ -64,7 +64,7 @@ export interface ControllerDeps {
   /** What runs have cost so far. */
   readonly runCosts: Pick<RunCosts, 'shownOf'>;
   /** The runs for which pools keep pods that `startAhead` has started. */
-  readonly heldPods: Pick<HeldPods, 'note'>;
+  readonly heldPods: Pick<HeldPods, 'setHolds'>;
   /** The live CanvasRuns: runs that have no Workflow object. */
   readonly objectless: ObjectlessRuns;
   readonly ports: TermPorts;

@@ -6,7 +6,7 @@ import { createCronWorkflowController } from './cron-workflow/cron-workflow-setu
 import { createTaskQueueController } from './task-queue/task-queue.ts';
 import { createWorkerPoolController } from './worker-pool/worker-pool-setup.ts';
 import { createWorkflowTemplateController } from './workflow-template/workflow-template.ts';
-import { createRanNoteController } from './workflow/ran-notes.ts';
+import { createRanAnnotationController } from './workflow/ran-notes.ts';
 import { createWorkflowController } from './workflow/workflow-setup.ts';
 
 /** The factories of all controllers of the operator. The leader creates and starts each of them for its term. */
@@ -17,7 +17,7 @@ export const controllerSetups: readonly ((deps: ControllerDeps) => ControllerSet
   createWorkflowController,
   createWorkflowTemplateController,
   createCronWorkflowController,
-  createRanNoteController,
+  createRanAnnotationController,
   createCanvasQueueController,
   createCanvasResultController,
 ];

@@ -62,7 +62,7 @@ export class CostFolder {
    * does not show it.
    */
   async recall(namespace: string, kept: KeptCosts): Promise<void> {
-    this.#deps.runCosts.note(namespace, await kept.latestRuns(recalledRuns));
+    this.#deps.runCosts.recordCosts(namespace, await kept.latestRuns(recalledRuns));
   }
 
   /**
@@ -108,8 +108,8 @@ export class CostFolder {
       const { atMs = 0 } = this.#rounds.get(namespace) ?? {};
       const isAll = folded.idle?.isAll === true;
       this.#rounds.set(namespace, { atMs: isAll ? nowMs : atMs, isActive: !isAll });
-      this.#notePods(namespace, folded, nowMs);
-      runCosts.note(namespace, folded.runs);
+      this.#updatePods(namespace, folded, nowMs);
+      runCosts.recordCosts(namespace, folded.runs);
       telemetry?.costBooked(namespace, folded.charges);
     }
   }
@@ -127,7 +127,7 @@ export class CostFolder {
     return pods === undefined ? [] : [...(isAll ? pods.all.values() : pods.changed)];
   }
 
-  #notePods(namespace: string, { accounts, idle }: FoldedCost, nowMs: number): void {
+  #updatePods(namespace: string, { accounts, idle }: FoldedCost, nowMs: number): void {
     const { podTimes } = this.#deps;
     const pods = podTimes.in(namespace);
     if (pods === undefined) return;

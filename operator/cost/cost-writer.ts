@@ -28,7 +28,7 @@ export interface CostScope {
 }
 
 /** The events of a run are in the attempt record within this time after its end. */
-const notedWithinMs = 1_000;
+const eventsWithinMs = 1_000;
 /** The cost of a live run is written again after half of the run's age, within these limits. */
 const [leastPauseMs, mostPauseMs] = [30_000, 600_000];
 /** Maximum number of statuses of one namespace that are written, sequentially, after one poll of the record. */
@@ -101,7 +101,7 @@ function nextCostOf(status: WorkflowStatus, cost: RunCost | undefined): StatusCo
  * written.
  */
 function isDue({ endedAtMs, shownAtMs, startedAt }: CostedRun, nowMs: number): boolean {
-  if (endedAtMs !== undefined) return nowMs - endedAtMs >= Math.max(notedWithinMs, 1.5 * (shownAtMs - endedAtMs));
+  if (endedAtMs !== undefined) return nowMs - endedAtMs >= Math.max(eventsWithinMs, 1.5 * (shownAtMs - endedAtMs));
   const ageMs = nowMs - Date.parse(startedAt) || 0;
   return nowMs - shownAtMs >= Math.min(mostPauseMs, Math.max(leastPauseMs, ageMs / 2));
 }

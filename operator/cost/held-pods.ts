@@ -15,7 +15,7 @@ export class HeldPods {
   }
 
   /** Replaces the holds of a pool. `wanted` has one entry for each pod that the pool now holds for a step. */
-  note(poolKey: string, wanted: readonly HeldFor[]): void {
+  setHolds(poolKey: string, wanted: readonly HeldFor[]): void {
     const before = this.of(poolKey);
     if (wanted.length === before.length && wanted.every((each, at) => isSameStep(each, before[at]))) return;
     const holds = wanted.map(({ run, step, task }) => {

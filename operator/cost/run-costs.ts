@@ -109,7 +109,7 @@ export class RunCosts {
   }
 
   /** Records the totals that Redis has confirmed. */
-  note(namespace: string, costs: ReadonlyMap<string, RunCost>): void {
+  recordCosts(namespace: string, costs: ReadonlyMap<string, RunCost>): void {
     if (costs.size > 0) this.#charged.add(namespace);
     for (const [run, cost] of costs) {
       const known = isWorthShowing(cost) ? this.get(namespace, run) : undefined;

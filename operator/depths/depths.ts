@@ -27,7 +27,7 @@ export class Depths {
     return this.#readings.get(connectionKeyOf(ref));
   }
 
-  note(ref: ConnectionRef, reading: DepthReading | undefined): void {
+  record(ref: ConnectionRef, reading: DepthReading | undefined): void {
     const key = connectionKeyOf(ref);
     const before = this.#readings.get(key);
     if (reading !== undefined) {

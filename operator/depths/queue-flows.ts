@@ -2,7 +2,7 @@
 // status of TaskQueues. The estimates are withheld while external workers consume from the queue, because their tasks
 // are not counted.
 import { defined } from '#core/base/defined.ts';
-import { noteFlow, ratesOf, takenRateOf, waitsSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
+import { recordFlowReading, ratesOf, takenRateOf, waitsSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 import type { Depths } from './depths.ts';
 import type { DepthReading } from './depth-reading.ts';
@@ -109,7 +109,7 @@ export class QueueFlows {
     const isDoubtful = surplusReadings >= MOST_SURPLUS_READINGS || reading.servedElsewhere?.has(queue) === true;
     const doubtUntilMs = isDoubtful ? atMs + DOUBT_MS : before.doubtUntilMs;
     const counts = doubtUntilMs > atMs ? undefined : countsOf(queue, reading);
-    const flow = counts === undefined ? undefined : noteFlow(before.flow, { atMs, ...counts });
+    const flow = counts === undefined ? undefined : recordFlowReading(before.flow, { atMs, ...counts });
     return { workers, surplusReadings, doubtUntilMs, ...defined({ flow }) };
   }
 }

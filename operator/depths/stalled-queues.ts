@@ -38,7 +38,7 @@ export class StalledQueues {
     this.#nowMs = nowMs;
   }
 
-  note(ref: ConnectionRef, reading: DepthReading | undefined): void {
+  record(ref: ConnectionRef, reading: DepthReading | undefined): void {
     if (reading === undefined) this.#waits.delete(connectionKeyOf(ref));
     else this.#look(ref, reading);
     this.#stalledIn.delete(ref.namespace);

@@ -182,5 +182,5 @@ export class EngineRegistry {
 function show(engine: RunEngine, reading: Reading): void {
   const keyedFacts = keyedQueueFactsOf(reading);
   const byKey = [...keyedFacts.keys()].map((queue) => [queue, waitingForWorkers(reading, queue)] as const);
-  engine.noteWaiting(byKey.length === 0 ? reading.waiting : new Map([...reading.waiting, ...byKey]), keyedFacts);
+  engine.recordWaiting(byKey.length === 0 ? reading.waiting : new Map([...reading.waiting, ...byKey]), keyedFacts);
 }

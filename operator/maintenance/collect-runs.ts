@@ -27,11 +27,11 @@ export const collectRuns: Job = (deps, scopesIn) => {
   const stops = [
     deps.reflectors.workflows.subscribe(({ key, object, previous }) => {
       if (previous !== undefined && previous.metadata.uid !== object?.metadata.uid)
-        for (const collector of collectorsOf(key)) collector.noteDeleted(previous);
+        for (const collector of collectorsOf(key)) collector.onWorkflowDeleted(previous);
     }),
     deps.objectless.subscribe(({ key, object, previous }) => {
       if (previous !== undefined && object === undefined)
-        for (const collector of collectorsOf(key)) collector.noteSettled(previous);
+        for (const collector of collectorsOf(key)) collector.onCanvasRunSettled(previous);
     }),
   ];
   return {
@@ -63,7 +63,7 @@ class RunCollector {
     this.#deps = deps;
   }
 
-  noteDeleted(workflow: Workflow): void {
+  onWorkflowDeleted(workflow: Workflow): void {
     this.#goneSinceMs.set(runUidOf(workflow), this.#deps.timers.nowMs());
     const isUnread = ignoresResult(workflow) && workflow.status?.state === 'Succeeded';
     const resultId = isUnread ? undefined : sentCanvasOf(workflow)?.taskId;
@@ -71,7 +71,7 @@ class RunCollector {
     this.#scope.runWithin(2 * graceMs);
   }
 
-  noteSettled(run: Workflow): void {
+  onCanvasRunSettled(run: Workflow): void {
     const end = this.#endOf(run);
     if (end !== undefined) this.#settled.set(runUidOf(run), end);
   }

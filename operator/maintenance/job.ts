@@ -2,7 +2,7 @@
 // connection, or both. `operator/maintenance/jobs.ts` lists the jobs, and `operator/maintenance/run-jobs.ts` schedules
 // them.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { Noting } from '../connections/connection-board.ts';
+import type { FindingSink } from '../connections/connection-board.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import type { CostParts } from '../cost/open-costs.ts';
@@ -62,7 +62,7 @@ export interface JobScope {
   /** Schedules the next pass to run after this delay at the latest. */
   readonly runWithin: (delayMs: number) => void;
   /** Publishes a finding of the job to the controllers. It is cleared when the connection closes. */
-  readonly note: <T>(board: Noting<T>, found: T | undefined) => void;
+  readonly note: <T>(board: FindingSink<T>, found: T | undefined) => void;
   /** Runs an action and logs its failure. Does nothing while an action with the same `key` is under way. */
   readonly attempt: (failure: Failure & { readonly key?: string }, action: () => Promise<unknown>) => Promise<void>;
 }

@@ -42,15 +42,15 @@ export const recordTrends: Job = (deps) => ({
 });
 
 function gather(gathered: Gathered, scope: JobScope, { reflectors, nowMs }: JobDeps): void {
-  const note = (uid: string, measures: readonly Measure[], sample: Sample): void => {
+  const addSample = (uid: string, measures: readonly Measure[], sample: Sample): void => {
     const known = gathered.get(uid);
     if (known === undefined) gathered.set(uid, { measures, samples: [sample] });
     else known.samples.push(sample);
   };
   const queues = scope.queues();
-  for (const queue of queues) note(queue.metadata.uid, queueMeasures, sampleQueue(queue, nowMs()));
+  for (const queue of queues) addSample(queue.metadata.uid, queueMeasures, sampleQueue(queue, nowMs()));
   const pools = queues.flatMap(({ metadata }) =>
     reflectors.workerPools.group(servingGroup(metadata.namespace, metadata.name)),
   );
-  for (const pool of new Set(pools)) note(pool.metadata.uid, poolMeasures, samplePool(pool));
+  for (const pool of new Set(pools)) addSample(pool.metadata.uid, poolMeasures, samplePool(pool));
 }

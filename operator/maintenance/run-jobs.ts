@@ -1,7 +1,7 @@
 // The scheduler of the leader's background jobs. It starts an instance of each job when a connection opens, runs it on
 // its timer and on each reading of queue depths, and stops it when the connection closes or the term ends.
 import { DueTimer } from '#io/brokers/due-timer.ts';
-import type { Noting } from '../connections/connection-board.ts';
+import type { FindingSink } from '../connections/connection-board.ts';
 import {
   connectionKeyOf,
   failureOf,
@@ -30,7 +30,7 @@ interface Served {
   readonly connection: OpenConnection;
   readonly instances: Instance[];
   /** The sinks in which these jobs have recorded findings. They are cleared when the connection closes. */
-  readonly boards: Set<Noting<never>>;
+  readonly boards: Set<FindingSink<never>>;
 }
 
 class JobRunner {
@@ -81,7 +81,7 @@ class JobRunner {
     if (known?.connection === connection) return;
     this.#served.delete(key);
     known?.instances.forEach(end);
-    for (const board of known?.boards ?? []) board.note(ref, undefined);
+    for (const board of known?.boards ?? []) board.record(ref, undefined);
     if (connection === undefined) return;
     const served: Served = { connection, instances: [], boards: new Set() };
     this.#served.set(key, served);
@@ -111,7 +111,7 @@ class JobRunner {
       note: (board, found) => {
         if (hasEnded()) return;
         boards.add(board);
-        board.note(ref, found);
+        board.record(ref, found);
       },
       attempt: async ({ key: what, ...failure }, action) => {
         if (what !== undefined && busy.has(what)) return;

@@ -39,7 +39,7 @@ async function stop({ ref, broker }: OpenConnection, podUids: readonly string[],
   const { namespace } = ref;
   const deletedAt = await namespaceDeletedAt(deps.client, namespace);
   if (deletedAt === undefined) return;
-  if (deps.deletedNamespaces.note(namespace, deletedAt)) {
+  if (deps.deletedNamespaces.record(namespace, deletedAt)) {
     deps.log.info({ namespace }, 'the namespace is being deleted: its runs are cancelled');
     return;
   }

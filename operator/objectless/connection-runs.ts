@@ -70,7 +70,7 @@ export class ConnectionRuns {
     this.#options = options;
     this.#listener = listener;
     const onChange = (change: Change<ObjectlessRun>): void => {
-      this.handOvers.note(change.key.slice(ref.namespace.length + 1));
+      this.handOvers.onRunChanged(change.key.slice(ref.namespace.length + 1));
       listener.onChange(change);
     };
     this.shelf = new LiveShelf({ ...options, newRevision: () => this.newUid(), onChange });

@@ -5,7 +5,7 @@ import { objectlessAnnotation, objectlessOriginOf, type ObjectlessRun } from '#c
 import type { Workflow } from '#core/resources/workflow.ts';
 import { withGitOpsCondition } from '#core/workflow/status/gitops-conditions.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import type { EventNote, EventRecorder } from '#io/kube/event-recorder.ts';
+import type { KubeEventInput, EventRecorder } from '#io/kube/event-recorder.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchStatus } from '#io/kube/status.ts';
@@ -47,20 +47,20 @@ export async function passRunTo(workflow: Workflow, run: ObjectlessRun, deps: Ha
   if (workflow.status?.runUid === runUid) return;
   const status = { ...ofFirstGeneration(run), runUid };
   await patchStatus(deps.client, resources.workflows, workflow, status);
-  recordNotes({ resource: resources.workflows, regarding: workflow }, run.objectless.notes, deps);
+  recordCanvasWarnings({ resource: resources.workflows, regarding: workflow }, run.objectless.notes, deps);
   new WorkflowEvents(deps.events).recordChange(workflow, status);
 }
 
 /** Records a warning Event for each part of a canvas that its run leaves out. */
-export function recordNotes(
-  at: Pick<EventNote, 'resource' | 'regarding'>,
-  notes: readonly string[],
+export function recordCanvasWarnings(
+  at: Pick<KubeEventInput, 'resource' | 'regarding'>,
+  warnings: readonly string[],
   { events }: HandOverDeps,
 ): void {
-  for (const note of notes)
+  for (const warning of warnings)
     events.recordEvent({
       ...{ ...at, type: 'Warning', action: 'Create' },
-      ...{ reason: 'CanvasSimplified', message: plainLine(note) },
+      ...{ reason: 'CanvasSimplified', message: plainLine(warning) },
     });
 }
 

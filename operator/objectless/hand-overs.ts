@@ -63,7 +63,7 @@ export class HandOvers {
   }
 
   /** Call it after each change of a live run, or of a Workflow with the run's name. */
-  note(name: string): void {
+  onRunChanged(name: string): void {
     const run = this.#shelf.runs.get(name);
     const isWanted = run !== undefined && (this.hasPassed(run) || run.objectless.isWanted === true);
     const known = this.#wanted.get(name);

@@ -53,7 +53,7 @@ export class ObjectlessRuns {
         const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
         this.#connections.get(connectionKeyOf(ref))?.wake();
       }),
-      options.reflectors.workflows.subscribe(({ key }) => this.#connectionByRun.get(key)?.handOvers.note(nameOf(key).name)),
+      options.reflectors.workflows.subscribe(({ key }) => this.#connectionByRun.get(key)?.handOvers.onRunChanged(nameOf(key).name)),
     ];
   }
 

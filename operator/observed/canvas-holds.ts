@@ -22,7 +22,7 @@ export class CanvasHolds {
     return this.#holds.get(key);
   }
 
-  note(key: string, hold: CanvasHold | undefined): void {
+  set(key: string, hold: CanvasHold | undefined): void {
     const known = this.#holds.get(key);
     if (hold === undefined) this.#holds.delete(key);
     else this.#holds.set(key, hold);

@@ -23,7 +23,7 @@ export class DeletedNamespaces {
   }
 
   /** Records the deletion. Returns false if it was already known. */
-  note(namespace: string, deletedAt: string): boolean {
+  record(namespace: string, deletedAt: string): boolean {
     if (this.#deletedAt.get(namespace) === deletedAt) return false;
     this.#deletedAt.set(namespace, deletedAt);
     for (const listener of this.#listeners) listener(namespace);

@@ -49,19 +49,19 @@ export class LastTasks {
   #take(connection: string, reading: DepthReading): void {
     const [busy, before] = [busyPodsIn(reading), this.#counts.get(connection)];
     const counts = new Map<string, Counted>();
-    for (const podUid of busy) this.#note(podUid);
+    for (const podUid of busy) this.#markBusy(podUid);
     for (const { podUid, done } of reading.leases) {
       if (done === undefined) continue;
       const { ended, wasBusy } = before?.get(podUid) ?? { ended: done.ended, wasBusy: false };
       // The count lags behind the end of a task, so it must not delay the scale-down of a pool whose task was already
       // seen.
-      if (done.ended > ended && !wasBusy) this.#note(podUid);
+      if (done.ended > ended && !wasBusy) this.#markBusy(podUid);
       counts.set(podUid, { ended: done.ended, wasBusy: busy.has(podUid) || (wasBusy && done.ended === ended) });
     }
     this.#counts.set(connection, counts);
   }
 
-  #note(podUid: string): void {
+  #markBusy(podUid: string): void {
     const { reflectors, nowMs } = this.#deps;
     for (const pod of reflectors.pods.group(podUidGroup(podUid))) this.#atMs.set(poolKeyOf(pod), nowMs());
   }

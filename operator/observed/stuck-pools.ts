@@ -4,7 +4,7 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { StuckPool, StuckVerdict } from '../conditions/pool-stuck.ts';
 
-interface Noted extends StuckPool {
+interface StuckEntry extends StuckPool {
   /** The generation of the spec that was found stuck. A newer spec may solve the problem. */
   readonly generation: number;
 }
@@ -13,26 +13,26 @@ interface Noted extends StuckPool {
  * A pool without any pod proves nothing, so it stays marked as stuck until one of its pods runs or its spec changes.
  */
 export class StuckPools {
-  readonly #noted = new Map<string, Noted>();
+  readonly #entries = new Map<string, StuckEntry>();
   readonly #listeners = new Set<(namespace: string) => void>();
 
   /** By `namespace/name`. */
   get(key: string): StuckPool | undefined {
-    return this.#noted.get(key);
+    return this.#entries.get(key);
   }
 
-  note(pool: WorkerPool, { state, stuck }: StuckVerdict): void {
+  record(pool: WorkerPool, { state, stuck }: StuckVerdict): void {
     const key = keyOf(pool);
     const { generation, namespace } = pool.metadata;
-    const before = this.#noted.get(key);
-    if (stuck !== undefined) this.#noted.set(key, { ...stuck, generation });
-    else if (state === 'Able' || before?.generation !== generation) this.#noted.delete(key);
-    if (isSame(before, this.#noted.get(key))) return;
+    const before = this.#entries.get(key);
+    if (stuck !== undefined) this.#entries.set(key, { ...stuck, generation });
+    else if (state === 'Able' || before?.generation !== generation) this.#entries.delete(key);
+    if (isSame(before, this.#entries.get(key))) return;
     for (const listener of this.#listeners) listener(namespace);
   }
 
   forget(key: string): void {
-    this.#noted.delete(key);
+    this.#entries.delete(key);
   }
 
   /**

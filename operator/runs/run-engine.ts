@@ -45,7 +45,7 @@ export interface RunOrder {
   /** What an earlier engine of this operator knew of the run. */
   readonly remembered?: RememberedRun | undefined;
   /** Whether the messages of a later round wait until `RunDriver.release` names that round. Default: false. */
-  readonly notesRounds?: boolean;
+  readonly recordsRoundsInStatus?: boolean;
   /** Called when the run's status may have changed. */
   readonly onChange: () => void;
 }
@@ -192,7 +192,7 @@ export class RunEngine {
     const { run: key, stored, isNew, losses } = begun;
     if (this.#isClosed) throw new NotBegun(`Workflow ${order.uid}: its connection was closed while the run began`);
     if (!isNew) this.#listening.sweepSoon();
-    const { plan, router, settings, notesRounds } = order;
+    const { plan, router, settings, recordsRoundsInStatus } = order;
     const shared = { window: this.#window, room: this.#listening.room, narrowTurns: this.#narrowTurns };
     const ports = {
       ...this.ports,
@@ -207,15 +207,15 @@ export class RunEngine {
     this.#sentTimes.delete(order.uid);
     const stopped = stoppedBecause(stored.head, order);
     const onChange = (): void => {
-      if (this.#byUid.get(order.uid) === driver) this.#scheduledTasks.noteChange(driver);
+      if (this.#byUid.get(order.uid) === driver) this.#scheduledTasks.markChanged(driver);
       order.onChange();
     };
-    const what = { run, shards: this.#shards, ports, onChange, stopped, losses, notesRounds };
+    const what = { run, shards: this.#shards, ports, onChange, stopped, losses, recordsRoundsInStatus };
     const driver = new RunDriver(what);
     this.#byRun48.set(key.run48, driver);
     this.#byUid.set(order.uid, driver);
     this.#untaken?.delete(order.uid);
-    this.#scheduledTasks.noteChange(driver);
+    this.#scheduledTasks.markChanged(driver);
     return driver;
   }
 
@@ -253,9 +253,9 @@ export class RunEngine {
    * Passes a reading of the broker to backpressure: for each queue, the messages that wait for a worker, whoever sent
    * them.
    */
-  noteWaiting(waiting: ReadonlyMap<string, number>, keyedFacts: Parameters<Window['setKeyedQueues']>[0] = new Map()): void {
+  recordWaiting(waiting: ReadonlyMap<string, number>, keyedFacts: Parameters<Window['setKeyedQueues']>[0] = new Map()): void {
     this.#window.setKeyedQueues(keyedFacts);
-    for (const [queue, count] of waiting) this.#window.noteWaiting(queue, count);
+    for (const [queue, count] of waiting) this.#window.recordWaiting(queue, count);
   }
 
   /** Makes every run that waits for a route retry. Returns the total number of runs. */

@@ -94,7 +94,7 @@ export class CanvasStarter {
     const reusedIds = meta.steps.flatMap(({ id }) => id ?? []);
     const verdict = await store.records.add({ ...recordOf(canvas, meta), reusedIds, chords });
     if (verdict !== 'Added') return verdict === 'Taken';
-    this.#audit.noteAdded(run);
+    this.#audit.recordAdded(run);
     const publishing = (driver.stages[0]?.tasks ?? []).flatMap(({ task }, at) => {
       const draft = drafts[at];
       if (draft === undefined) return [];
@@ -119,7 +119,7 @@ export class CanvasStarter {
       return true;
     }
     const verdict = await scope.store.records.add({ ...recordOf(canvas, { steps: [] }), backlog });
-    if (verdict === 'Added') this.#audit.noteAdded(run);
+    if (verdict === 'Added') this.#audit.recordAdded(run);
     if (verdict === 'Added' && backlog.dueAtMs <= nowMs) blockedQueues.add(backlog.queue);
     return verdict !== 'Refused';
   }

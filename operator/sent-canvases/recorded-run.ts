@@ -1,6 +1,6 @@
 // Converts the Redis record of a worker-driven run into the Workflow that it would have, with its plan and its state.
 // The operator uses this for takeovers and for the history, and the data API to show the run.
-import { decodeNote } from '#core/attempts/attempt-note.ts';
+import { decodeAttemptEvent } from '#core/attempts/attempt-note.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
@@ -90,7 +90,7 @@ export async function observeRuns(
   const glances = await results.glance(resultIds);
   const ids = [
     ...resultIds.filter((_, at) => (glances[at]?.bytes ?? Infinity) <= maxBytes),
-    ...records.flatMap((record) => record.steps.map((each) => noteIdOf(record, each))),
+    ...records.flatMap((record) => record.steps.map((each) => attemptEventIdOf(record, each))),
   ];
   const texts = new Map((await results.read(ids)).map((text, at) => [ids[at], text]));
   return records.map((record) => observationsOf(record, (id) => texts.get(id) ?? '', maxBytes));
@@ -104,7 +104,7 @@ function resultIdOf({ uid, owner }: RunRecord, step: RecordedStep): string {
   return owner === 'Finished' ? wireIdOf(uid, step) : encodedIdOf(uid, step.step);
 }
 
-function noteIdOf({ uid }: RunRecord, { step }: RecordedStep): string {
+function attemptEventIdOf({ uid }: RunRecord, { step }: RecordedStep): string {
   return recordIdOf(encodedIdOf(uid, step)) ?? '';
 }
 
@@ -115,11 +115,11 @@ function observationsOf(record: RunRecord, textOf: (id: string) => string, maxBy
     const result = stored.ok
       ? observeResult(encodedIdOf(uid, each.step), stored.value, { resultBytes: maxBytes })
       : undefined;
-    const note = decodeNote(textOf(noteIdOf(record, each)));
-    const seen = result === undefined ? [] : [{ ...defined({ worker: note?.worker }), ...result.observation }];
+    const event = decodeAttemptEvent(textOf(attemptEventIdOf(record, each)));
+    const seen = result === undefined ? [] : [{ ...defined({ worker: event?.worker }), ...result.observation }];
     const hasEnded = seen.some((news) => news.seen === 'Succeeded' || news.seen === 'Failed');
     // An end event is ignored: it may be older than the result, and the engine compares the two itself.
-    if (hasEnded || note === undefined || !goesOn(note)) return seen;
+    if (hasEnded || event === undefined || !goesOn(event)) return seen;
     return [
       ...seen,
       {
@@ -127,8 +127,8 @@ function observationsOf(record: RunRecord, textOf: (id: string) => string, maxBy
         member: 0,
         attempt: 0,
         seen: 'Started' as const,
-        worker: note.worker,
-        beganAtMs: note.beganAtMs,
+        worker: event.worker,
+        beganAtMs: event.beganAtMs,
       },
     ];
   });

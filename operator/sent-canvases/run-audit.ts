@@ -90,7 +90,7 @@ export class RunAudit {
   }
 
   /** Records a run that the operator has just added, so that no later canvas gets a Workflow before it. */
-  noteAdded(run: ObjectlessRun): void {
+  recordAdded(run: ObjectlessRun): void {
     const queue = sentCanvasOf(run)?.queue ?? '';
     if (run.objectless.isOwed === true && !this.owes(queue))
       this.owed = new Map(this.owed).set(queue, [run.metadata.name]);

@@ -1,6 +1,6 @@
 // Inspects the steps in flight of worker-driven runs that have lasted for a while, on behalf of `RunAudit`. It finds
 // the runs that have stalled, adds up how long each has had a task running, and stores their progress for clients.
-import { decodeNote } from '#core/attempts/attempt-note.ts';
+import { decodeAttemptEvent } from '#core/attempts/attempt-note.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { recordIdOf, run48Of } from '#core/base/task-id.ts';
@@ -192,16 +192,16 @@ export class RunInspector {
     const ids = records.flatMap((record) => stepsInFlight(record).map(({ step }) => encodedIdOf(record.uid, step)));
     const needed = records.flatMap((record) => stepsInFlight(record).flatMap((step) => recentNeeds(record, step)));
     const all = [...ids, ...new Set(needed)];
-    const [glances, notes] = await Promise.all([
+    const [glances, eventTexts] = await Promise.all([
       results.glance(all),
       results.read(ids.map((id) => recordIdOf(id) ?? id)),
     ]);
     const ended = new Set<string>(all.filter((_, at) => glances[at] !== undefined && mayHaveEnded(glances[at].head)));
-    const noteOf = new Map(ids.map((id, at) => [id, notes[at]]));
+    const eventTextById = new Map(ids.map((id, at) => [id, eventTexts[at]]));
     return (record, step) => {
       const id = encodedIdOf(record.uid, step.step);
       const isBeingSent = recentNeeds(record, step).some((each) => !ended.has(each));
-      return { note: decodeNote(noteOf.get(id)), hasEnded: ended.has(id), isBeingSent };
+      return { note: decodeAttemptEvent(eventTextById.get(id)), hasEnded: ended.has(id), isBeingSent };
     };
   }
 }

@@ -82,7 +82,7 @@ class ShareHolder {
     const { lease, log, isCertain } = this.#options;
     const demand = this.#options.demand();
     const kept = ownedBy(lease.shares, lease.identity).filter((namespace) => !lease.shares.moves.has(namespace));
-    this.#noteIdle(kept, demand);
+    this.#trackIdle(kept, demand);
     const leaving = this.#leaving(new Set(kept), demand);
     if (leaving.length > 0) {
       log.info({ namespaces: leaving }, 'handing namespaces over');
@@ -108,7 +108,7 @@ class ShareHolder {
     return lost.filter((namespace) => inUse.has(namespace) || connected().has(namespace));
   }
 
-  #noteIdle(kept: readonly string[], { inUse, groupOf }: Demand): void {
+  #trackIdle(kept: readonly string[], { inUse, groupOf }: Demand): void {
     const { timers, connected } = this.#options;
     const empty = kept.filter((namespace) => !groupOf(namespace).some((each) => inUse.has(each)));
     const open = empty.length === 0 ? inUse : connected();

@@ -48,9 +48,9 @@ function replacedTable(title: string, rows: readonly SettingVerdict[]): string {
 
 function working(title: string, rows: readonly SettingVerdict[]): readonly string[] {
   const all = rows.filter(({ verdict }) => verdict === 'Works');
-  const noted = all.flatMap((row) => (row.note === undefined ? [] : [[namesOf(row), row.note]]));
+  const withNotes = all.flatMap((row) => (row.note === undefined ? [] : [[namesOf(row), row.note]]));
   const plain = all.filter(({ note }) => note === undefined).map((row) => `- ${namesOf(row)}`);
-  return [buildTable([title, 'Mind'], noted), plain.join('\n')];
+  return [buildTable([title, 'Mind'], withNotes), plain.join('\n')];
 }
 
 /** Formats the names in a row. For keys of a dictionary setting, the dictionary is named once. */

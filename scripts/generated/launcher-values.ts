@@ -1,6 +1,6 @@
 // Generates the Python module with the constants that the launcher of Celery workers shares with the TypeScript code:
 // Redis keys, message headers, limits and Lua scripts. Each value is thereby defined only once.
-import { keptMs, noteLimits, noteTimes, replacesHeader } from '#core/attempts/attempt-note.ts';
+import { keptMs, eventLimits, eventTimes, replacesHeader } from '#core/attempts/attempt-note.ts';
 import { openPartsKey, partRanSuffix } from '#core/attempts/open-parts.ts';
 import { addedField, clearedField, followsHeader } from '#core/celery/stand-ins.ts';
 import { awsDomains, usualAwsDomain } from '#core/connection/aws-hosts.ts';
@@ -30,7 +30,7 @@ import { valueVolumePath, volumeTroubles } from '#core/connection/value-volume.t
 import { routeAttribute } from '#core/from-celery/declared-options.ts';
 import { logLimits } from '#core/logs/kept-log.ts';
 import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
-import { recordBytesKey, recordKey, writeNotesScript } from '#io/attempts/attempt-record.ts';
+import { recordBytesKey, recordKey, writeAttemptEventsScript } from '#io/attempts/attempt-record.ts';
 import { BrokerKeys, ORPHANED_SECONDS, DEAD_LETTERS, KEPT_STARTS } from '#io/brokers/broker-keys.ts';
 import { tagHead } from '#io/brokers/delivery-tag.ts';
 import { tellingHeaders } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
@@ -183,18 +183,18 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     OPEN_PARTS_KEY: openPartsKey,
     PART_RAN_SUFFIX: partRanSuffix,
     NOTE_KEPT_MS: keptMs,
-    NOTE_BATCH_MS: noteTimes.batchMs,
-    TELL_BEGUN_AFTER_MS: noteTimes.tellBegunAfterMs,
-    REPEAT_BEGUN_MS: noteTimes.repeatBegunMs,
-    MOST_ERROR_CHARACTERS: noteLimits.errorCharacters,
-    ROLL_CALL_MS: noteTimes.rollCallMs,
-    MOST_IN_ROLL_CALL: noteLimits.inRollCall,
-    MOST_TRACEBACK_CHARACTERS: noteLimits.tracebackCharacters,
-    MOST_TRACEBACKS: noteLimits.tracebacks,
-    MOST_TRACEBACKS_OF_KIND: noteLimits.tracebacksOfKind,
-    MOST_NOTES_IN_BATCH: noteLimits.inBatch,
-    MOST_WAITING_NOTES: noteLimits.waiting,
-    WRITE_NOTES_LUA: writeNotesScript,
+    NOTE_BATCH_MS: eventTimes.batchMs,
+    TELL_BEGUN_AFTER_MS: eventTimes.tellBegunAfterMs,
+    REPEAT_BEGUN_MS: eventTimes.repeatBegunMs,
+    MOST_ERROR_CHARACTERS: eventLimits.errorCharacters,
+    ROLL_CALL_MS: eventTimes.rollCallMs,
+    MOST_IN_ROLL_CALL: eventLimits.inRollCall,
+    MOST_TRACEBACK_CHARACTERS: eventLimits.tracebackCharacters,
+    MOST_TRACEBACKS: eventLimits.tracebacks,
+    MOST_TRACEBACKS_OF_KIND: eventLimits.tracebacksOfKind,
+    MOST_NOTES_IN_BATCH: eventLimits.inBatch,
+    MOST_WAITING_NOTES: eventLimits.waiting,
+    WRITE_NOTES_LUA: writeAttemptEventsScript,
   },
   'The logs of attempts (core/logs/kept-log.ts). Their keys stand below the prefix of the results.': {
     LOG_KEYS: logKeys,

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Log } from '#core/base/log.ts';
 import { applyObject } from '#io/kube/apply.ts';
-import { EventRecorder, type EventNote } from '#io/kube/event-recorder.ts';
+import { EventRecorder, type KubeEventInput } from '#io/kube/event-recorder.ts';
 import { Lease } from '#io/kube/lease.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -76,7 +76,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect((await held())?.spec?.holderIdentity).toBe('b_1');
     });
 
-    const record = async (notes: readonly Partial<EventNote>[]): Promise<readonly EventLike[]> => {
+    const record = async (notes: readonly Partial<KubeEventInput>[]): Promise<readonly EventLike[]> => {
       const recorder = new EventRecorder({ client: world.client, instance: 'operator-0', log: silent });
       const metadata = { name: 'w', namespace: world.namespace, uid: 'u', resourceVersion: '1' };
       for (const note of notes) {

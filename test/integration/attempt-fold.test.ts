@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { noteLimits, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import type { FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
 import { keptLimits, otherTasks, ringBytes, stepStart } from '#core/attempts/fold/kept-limits.ts';
 import { judgeSilence } from '#core/attempts/fold/silent-worker.ts';
-import type { NoteBatch } from '#core/attempts/note-batch.ts';
+import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { recordWarnings } from '#core/attempts/show/record-warnings.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import { runCostIn } from '#core/cost/run-cost.ts';
@@ -21,7 +21,7 @@ const nowMs = Date.now();
 const hour = { stepMs: 3_600_000, startMs: stepStart(nowMs, 3_600_000) };
 const cluster = { podNamed: () => undefined, taskQueueOf: (name: string) => name, estimateWaitMs: () => undefined };
 
-function noteOf(task: string, more: Partial<AttemptNote> = {}): AttemptNote {
+function noteOf(task: string, more: Partial<AttemptEvent> = {}): AttemptEvent {
   const times = { beganAtMs: nowMs - 5, endedAtMs: nowMs };
   return { attempt: 'Returned', id: randomUUID(), task, queue: 'q', worker: 'w@pod', retries: 0, ...times, ...more };
 }
@@ -35,7 +35,7 @@ function openPlace() {
   let serial = 0;
   return {
     ...{ client, prefix, turns, kept, fold },
-    write: (notes: readonly AttemptNote[], more: Partial<NoteBatch> = {}) => {
+    write: (notes: readonly AttemptEvent[], more: Partial<AttemptEventBatch> = {}) => {
       serial += 1;
       const head = { atMs: nowMs, worker: 'w@pod', namespace: 'ml', podUid: 'u', startedAtMs: 1, serial };
       return new AttemptRecord(client, prefix).write({ batch: { ...head, notes, ...more }, latest: new Map() });
@@ -75,7 +75,7 @@ test('a turn that a leader left unfinished is counted once by the next', async (
 test('costs count once whoever ends a turn, and old runs make room unless they are live', async () => {
   const { write, fold, kept } = openPlace();
   const runOf = (at: number): string => at.toString(16).padStart(12, '0');
-  const stepOf = (at: number): AttemptNote => {
+  const stepOf = (at: number): AttemptEvent => {
     const id = encodeTaskId({ run48: runOf(at), round: 0, step: 0, member: 0, attempt: 0, kind: 'Message' });
     return noteOf('add', { id, beganAtMs: nowMs + at, endedAtMs: nowMs + at + 1 });
   };
@@ -165,7 +165,7 @@ test('a record that overflowed, and a worker that lost notes, leave gaps that ar
   await drain();
   expect(await warnings()).toEqual([expect.stringContaining('may be missing: a worker could not write to Redis')]);
   expect(await warnings('neighbour')).toEqual([]);
-  for (let at = 0; at < 5; at += 1) await write([noteOf('x'.repeat(noteLimits.recordBytes / 4))]);
+  for (let at = 0; at < 5; at += 1) await write([noteOf('x'.repeat(eventLimits.recordBytes / 4))]);
   await drain();
   expect(await warnings('neighbour')).toEqual([expect.stringContaining('may be missing: the record was full')]);
 });
@@ -204,7 +204,7 @@ test('a flood is counted whole within bounds, and pushes out neither a failure n
   await write([rare]);
   await write([failed]);
   await drain();
-  const long = (): AttemptNote => noteOf('busy', { id: randomUUID().repeat(7) });
+  const long = (): AttemptEvent => noteOf('busy', { id: randomUUID().repeat(7) });
   for (let at = 0; at < 32; at += 1) {
     await write(Array.from({ length: 500 }, long));
     await drain();

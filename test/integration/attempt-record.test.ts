@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { noteLimits, type AttemptNote } from '#core/attempts/attempt-note.ts';
-import type { NoteBatch } from '#core/attempts/note-batch.ts';
+import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
+import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
 import { AttemptRecord, recordKey } from '#io/attempts/attempt-record.ts';
@@ -24,10 +24,10 @@ const volume = mkdtempSync(join(tmpdir(), 'arpeggio-volume-'));
 afterAll(() => rmSync(volume, { recursive: true, force: true }));
 
 /** All notes, the oldest first. */
-async function recordIn(client: Redis): Promise<readonly AttemptNote[]> {
+async function recordIn(client: Redis): Promise<readonly AttemptEvent[]> {
   return (await client.lrange(recordKey, 0, -1))
     .toReversed()
-    .flatMap((batch) => (JSON.parse(batch) as NoteBatch).notes);
+    .flatMap((batch) => (JSON.parse(batch) as AttemptEventBatch).notes);
 }
 
 function stateOf({ driver: { run } }: RunningWorkflow): string | undefined {
@@ -54,7 +54,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
   let workflows: CeleryWorkflows;
   const callsOf = (name: string): Promise<string[]> => workflows.redis.lrange(`calls:${name}`, 0, -1);
   const open = (name: string): Promise<unknown> => workflows.redis.set(`open:${name}`, '');
-  const notesOf = async (task: string): Promise<readonly AttemptNote[]> =>
+  const notesOf = async (task: string): Promise<readonly AttemptEvent[]> =>
     (await recordIn(workflows.redis)).filter((note) => note.task === task);
 
   beforeAll(async () => {
@@ -267,7 +267,7 @@ describe('the record in Redis', () => {
     const record = new AttemptRecord(client, 'full:');
     for (let at = 0; at < 6; at += 1)
       await record.write({
-        batch: { ...head, notes: [{ ...note, id: String(at).repeat(noteLimits.recordBytes / 4) }] },
+        batch: { ...head, notes: [{ ...note, id: String(at).repeat(eventLimits.recordBytes / 4) }] },
         latest: new Map(),
       });
     const kept = await client.lrange(`full:${recordKey}`, 0, -1);
@@ -276,7 +276,7 @@ describe('the record in Redis', () => {
 
   test('keeps the note of the attempt that began last, in whatever order notes arrive', async () => {
     const client = redis.client();
-    const write = async (changed: Partial<AttemptNote>): Promise<unknown> => {
+    const write = async (changed: Partial<AttemptEvent>): Promise<unknown> => {
       await new AttemptRecord(client, 'ml').write({
         batch: undefined,
         latest: new Map([['a', { ...note, ...changed }]]),

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import type { AttemptNote } from '#core/attempts/attempt-note.ts';
+import type { AttemptEvent } from '#core/attempts/attempt-note.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { BeatEntry } from '#core/resources/beat-status.ts';
 import { AttemptRecord } from '#io/attempts/attempt-record.ts';
@@ -29,7 +29,7 @@ async function failingAfter(story: string, showsErrors = true): Promise<BeatEntr
         ? { attempt: 'Returned' }
         : { attempt: mark === '✗' ? 'Raised' : 'Retrying', error: "KeyError('shop')" };
     const about = { task: 'sum', queue: 'q', worker: 'w@pod', retries: 0, beganAtMs: nowMs - 5, endedAtMs: nowMs };
-    const notes = ids.map((id) => ({ ...how, id, ...about }) as AttemptNote);
+    const notes = ids.map((id) => ({ ...how, id, ...about }) as AttemptEvent);
     const head = { atMs: nowMs, worker: 'w@pod', namespace: 'ml', podUid: 'u', startedAtMs: 1, serial: (serial += 1) };
     await new AttemptRecord(client, prefix).write({ batch: { ...head, notes }, latest: new Map() });
     await foldTurn(turns, { namespaceOf: () => 'ml', open: () => Promise.resolve({ kept, cluster }), nowMs });

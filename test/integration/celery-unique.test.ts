@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { NoteBatch } from '#core/attempts/note-batch.ts';
+import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { recordKey } from '#io/attempts/attempt-record.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
@@ -143,7 +143,7 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
 
   test('a merged attempt names its survivor, and a merged failure is no dead letter', async () => {
     await until(async () => {
-      const notes = (await client.lrange(recordKey, 0, -1)).flatMap((text) => (JSON.parse(text) as NoteBatch).notes);
+      const notes = (await client.lrange(recordKey, 0, -1)).flatMap((text) => (JSON.parse(text) as AttemptEventBatch).notes);
       const ends = notes.filter(({ attempt }) => attempt !== 'Begun');
       expect(ends.find(({ id }) => id === 'sent-merged')).toMatchObject({ mergedInto: 'sent-survivor' });
       expect(ends.find(({ id }) => id === 'failure-merged')).toMatchObject({ error: "NoStock('no tea')" });

@@ -19,7 +19,7 @@ const podsAnnotation = 'arpeggio.dev/pods';
 const versionAnnotation = 'arpeggio.dev/connection-version';
 
 /** From now on, notes the last Deployment that the operator in this process applies for each Celery pool. */
-export function noteApplied(): ReadonlyMap<string, CeleryDeployment> {
+export function recordApplied(): ReadonlyMap<string, CeleryDeployment> {
   const applied = new Map<string, CeleryDeployment>();
   subscribe('undici:request:create', (message) => {
     const { method, path, body } = (message as { request: { method: string; path: string; body: Buffer } }).request;

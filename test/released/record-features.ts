@@ -1,4 +1,4 @@
-import { betweenWords, launcherOf, noteApplied, withLauncher, type CeleryDeployment } from './celery-deployments.ts';
+import { betweenWords, launcherOf, recordApplied, withLauncher, type CeleryDeployment } from './celery-deployments.ts';
 import { databases } from './connection-lab.ts';
 import { namespace } from './connections.ts';
 import { canvasIds, celeryConnections, openFeatureLab, type FeatureLab } from './feature-lab.ts';
@@ -18,7 +18,7 @@ export async function recordFeatures(commit: string, checkout: string): Promise<
   const rabbit = await startVirtualHost();
   const lab = await openFeatureLab(await parts.openWorkflowLab(namespace), rabbit);
   try {
-    const applied = noteApplied();
+    const applied = recordApplied();
     await reachStages(lab, parts);
     await write(lab, { parts, applied, folder: `${commit}/features`, checkout });
   } finally {

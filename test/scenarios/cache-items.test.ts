@@ -112,11 +112,11 @@ describe('a cached map with batches', () => {
   test('sends nothing until the status would reveal that Redis has lost its batches', async () => {
     const { world, engine } = await withThreeItems();
     const driver = await world.start(engine, 'b', embed([20, 1]), { suspended: true });
-    driver.run.notedRev = driver.run.rev;
+    driver.run.statusRev = driver.run.rev;
     driver.configure({ ...driver.run.settings, suspended: false });
     await settle();
     expect([world.waiting, driver.awaitsStatus]).toEqual([[], true]);
-    driver.noted(driver.run.rev);
+    driver.recordStatusRev(driver.run.rev);
     await settle();
     expect([await work(world), driver.awaitsStatus]).toEqual(['20', false]);
   });

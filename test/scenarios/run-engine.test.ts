@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { nullText } from '#core/base/json-text.ts';
-import { noteIdOf } from '#core/base/task-id.ts';
+import { noResultMarkerIdOf } from '#core/base/task-id.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { decodeFailure, readError } from '#core/workflow/state/failure.ts';
 import { rootIdOf } from '#core/workflow/publish/message.ts';
@@ -260,7 +260,7 @@ describe('a lost message', () => {
     before.close();
     world.taken.clear();
     const text = encodeResultMeta({ id, status: 'IGNORED', resultText: nullText, dateDone: null });
-    await world.results.store([{ id: noteIdOf(id)!, text }]);
+    await world.results.store([{ id: noResultMarkerIdOf(id)!, text }]);
     world.router = (...asked) => ('reason' in now ? now : { ...(router(...asked) as Route), ...now });
     const driver = await world.begin(await world.engine(), { task: 'add' });
     await world.clock.turn(60_000);

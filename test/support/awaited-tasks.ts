@@ -1,7 +1,7 @@
 import { decodeOpenParts } from '#core/attempts/open-parts.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
-import { notesOf } from '#operator/runs/ports/attempt-notes.ts';
+import { readAttemptEvents } from '#operator/runs/ports/attempt-notes.ts';
 import type { DrivenRun } from '#operator/runs/run/driven-run.ts';
 import { outstandingOf, type Outstanding } from '#operator/runs/run/outstanding.ts';
 
@@ -17,7 +17,7 @@ export async function describeAwaitedTasks(driver: DrivenRun, servers: Servers):
 }
 
 async function describeStep({ driver, slot, step, attempt, id, messageId }: Outstanding, servers: Servers) {
-  const [note] = await notesOf(servers, [id]);
+  const [note] = await readAttemptEvents(servers, [id]);
   const [fields = new Map<string, string>()] = (await servers.results.openParts?.([id])) ?? [];
   const own = await describeMessage(messageId, driver.run.queueOf(slot) ?? '', servers.broker);
   const parts = (decodeOpenParts(fields) ?? []).map(async (part) => {

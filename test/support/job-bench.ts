@@ -33,7 +33,7 @@ export function benchOf(jobs: Readonly<Record<string, Job>>, deps: object = {}, 
     close: (ref: ConnectionRef) => enter(ref, { state: 'Opening' }),
     /** Without a reading the depths cannot be read. */
     read: (ref: ConnectionRef, reading?: Partial<DepthReading>) =>
-      depths.note(ref, reading && { waiting: new Map(), held: new Map(), leases: [], ...reading }),
+      depths.record(ref, reading && { waiting: new Map(), held: new Map(), leases: [], ...reading }),
     end: () => term.abort(),
   };
 }

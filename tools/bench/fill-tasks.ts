@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { noteLimits, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import type { ClusterFacts } from '#core/attempts/fold/follow-worker.ts';
 import { chanceOf } from '#core/base/chance.ts';
 import { AttemptRecord } from '#io/attempts/attempt-record.ts';
@@ -45,9 +45,9 @@ export async function fillTasks(options: FillOptions): Promise<void> {
   const folded = { kept: new KeptAttempts(options), cluster };
   const nowMs = Date.now();
   let serial = 0;
-  const write = async (worker: string, notes: readonly AttemptNote[]): Promise<void> => {
+  const write = async (worker: string, notes: readonly AttemptEvent[]): Promise<void> => {
     serial += 1;
-    const failures = notes.filter(({ error }) => error !== undefined).slice(-noteLimits.tracebacksOfKind);
+    const failures = notes.filter(({ error }) => error !== undefined).slice(-eventLimits.tracebacksOfKind);
     const tracebacks = Object.fromEntries(failures.map((note) => [note.id, tracebackOf(note)]));
     const head = { atMs: notes[0]?.beganAtMs ?? nowMs, worker, namespace, podUid: worker, startedAtMs: nowMs, serial };
     await record.write({ batch: { ...head, tracebacks, notes }, latest: new Map() });
@@ -56,15 +56,15 @@ export async function fillTasks(options: FillOptions): Promise<void> {
   const fold = async (): Promise<void> => {
     while ((await foldTurn(turns, surroundings)).hasMore);
   };
-  for (let first = 0; first < count; first += noteLimits.inBatch) {
-    const notes = Array.from({ length: Math.min(noteLimits.inBatch, count - first) }, (_, at) =>
+  for (let first = 0; first < count; first += eventLimits.inBatch) {
+    const notes = Array.from({ length: Math.min(eventLimits.inBatch, count - first) }, (_, at) =>
       endedNote(first + at, { count, queue, nowMs }),
     );
     for (const [worker, own] of Map.groupBy(notes, (note) => note.worker)) await write(worker, own);
-    if (first % (10 * noteLimits.inBatch) === 0) await fold();
+    if (first % (10 * eventLimits.inBatch) === 0) await fold();
   }
   const running = { attempt: 'Begun', queue, worker: workerOf(1, 0), retries: 0 } as const;
-  const begun = (task: string, agoMs: number): AttemptNote => ({
+  const begun = (task: string, agoMs: number): AttemptEvent => ({
     ...running,
     id: randomUUID(),
     task,
@@ -88,7 +88,7 @@ function workerOf(release: 0 | 1, n: number): string {
   return `celery@shop-${releases[release].revision}-${['x2k4q', 'm9wzt', 'b7hnc'][n % 3] ?? ''}`;
 }
 
-function endedNote(n: number, { count, queue, nowMs }: { count: number; queue: string; nowMs: number }): AttemptNote {
+function endedNote(n: number, { count, queue, nowMs }: { count: number; queue: string; nowMs: number }): AttemptEvent {
   const [task = '', usualMs = 0, errorOf] = tasks[n % tasks.length] ?? [];
   const endedAtMs = Math.round(nowMs - (2 * dayMs * (count - 1 - n)) / count);
   const release = endedAtMs > nowMs - dayMs ? 1 : 0;
@@ -111,7 +111,7 @@ function endedNote(n: number, { count, queue, nowMs }: { count: number; queue: s
     : { attempt: 'Raised', ...note, error };
 }
 
-function tracebackOf({ task, error = '' }: AttemptNote): string {
+function tracebackOf({ task, error = '' }: AttemptEvent): string {
   const [module = '', name = ''] = task.split('.');
   return `Traceback (most recent call last):\n  File "/app/${module}/tasks.py", line 42, in ${name}\n    raise error\n${error}\n`;
 }

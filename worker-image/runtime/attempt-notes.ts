@@ -2,29 +2,29 @@
 // aggregates them into counts, failure groups and costs.
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { AttemptEnd } from '#core/attempts/attempt-end.ts';
-import { noteLimits, noteTimes, replacesHeader, type AttemptNote } from '#core/attempts/attempt-note.ts';
-import type { NoteWriter } from '#core/attempts/note-batch.ts';
+import { eventLimits, eventTimes, replacesHeader, type AttemptEvent } from '#core/attempts/attempt-note.ts';
+import type { EventBatchWriter } from '#core/attempts/note-batch.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { recordIdOf } from '#core/base/task-id.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { NoteWrite } from '#io/attempts/attempt-record.ts';
+import type { AttemptEventWrite } from '#io/attempts/attempt-record.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import { NoteBatches } from './note-batches.ts';
+import { AttemptEventBatcher } from './note-batches.ts';
 import type { WorkerClock } from './worker-clock.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
-export interface AttemptNotesOptions extends WorkerClock {
+export interface AttemptEventReporterOptions extends WorkerClock {
   readonly worker: string;
-  readonly pod: Pick<NoteWriter, 'namespace' | 'podUid'> | undefined;
-  readonly write: (write: NoteWrite) => Promise<void>;
+  readonly pod: Pick<EventBatchWriter, 'namespace' | 'podUid'> | undefined;
+  readonly write: (write: AttemptEventWrite) => Promise<void>;
   readonly log: WorkerLog;
 }
 
 interface Attempt {
-  readonly note: { -readonly [Key in keyof AttemptNote]: AttemptNote[Key] };
+  readonly note: { -readonly [Key in keyof AttemptEvent]: AttemptEvent[Key] };
   readonly stepId: string;
   traceback: string | undefined;
   /** Whether it is among the changed attempts. */
@@ -37,19 +37,19 @@ interface Attempt {
  * An attempt that begins and ends within one batch produces one event. The engine is notified directly only of what
  * results cannot tell it: that a Workflow's task has been running for a while.
  */
-export class AttemptNotes {
-  readonly #options: AttemptNotesOptions;
+export class AttemptEventReporter {
+  readonly #options: AttemptEventReporterOptions;
   readonly #running = new ChurnMap<Delivery, Attempt>();
-  readonly #batches: NoteBatches;
+  readonly #batches: AttemptEventBatcher;
   #changed: Attempt[] = [];
   #isClosed = false;
   #stopTimer: (() => void) | undefined;
   #hasWarned = false;
 
-  constructor(options: AttemptNotesOptions) {
+  constructor(options: AttemptEventReporterOptions) {
     const { worker, pod = { namespace: '', podUid: '' }, nowMs } = options;
     this.#options = options;
-    this.#batches = new NoteBatches({ worker, ...pod, startedAtMs: Math.floor(nowMs()) });
+    this.#batches = new AttemptEventBatcher({ worker, ...pod, startedAtMs: Math.floor(nowMs()) });
   }
 
   began(delivery: Delivery, message: TaskMessage, mergedInto?: string): void {
@@ -102,16 +102,16 @@ export class AttemptNotes {
   }
 
   #change(attempt: Attempt): void {
-    if (!attempt.isChanged && (this.#changed.length < noteLimits.waiting || attempt.toldAtMs !== undefined)) {
+    if (!attempt.isChanged && (this.#changed.length < eventLimits.waiting || attempt.toldAtMs !== undefined)) {
       attempt.isChanged = true;
       this.#changed.push(attempt);
     }
-    if (!attempt.isChanged) this.#batches.noteLoss(attempt.note.beganAtMs);
+    if (!attempt.isChanged) this.#batches.recordLoss(attempt.note.beganAtMs);
     this.#writeLater();
   }
 
   #writeLater(): void {
-    this.#stopTimer ??= this.#options.after(noteTimes.batchMs, () => {
+    this.#stopTimer ??= this.#options.after(eventTimes.batchMs, () => {
       void this.#write().then(() => {
         this.#stopTimer = undefined;
         const owesRollCall = this.#batches.owesRollCall && !this.#isClosed;
@@ -135,7 +135,7 @@ export class AttemptNotes {
         ...others.map((batch) => write({ batch, latest: new Map() })),
       ]);
     } catch (error) {
-      if (first !== undefined) this.#batches.noteLoss(first.lostSinceMs ?? first.atMs - noteTimes.batchMs);
+      if (first !== undefined) this.#batches.recordLoss(first.lostSinceMs ?? first.atMs - eventTimes.batchMs);
       // The events are not retried, because results have the same information. The keys for the engine expire by
       // themselves.
       if (!this.#hasWarned) this.#options.log.warn({ error: errorText(error) }, 'the record of attempts has a gap');
@@ -143,16 +143,16 @@ export class AttemptNotes {
     }
   }
 
-  #latestOf(changed: readonly Attempt[]): ReadonlyMap<string, AttemptNote> {
+  #latestOf(changed: readonly Attempt[]): ReadonlyMap<string, AttemptEvent> {
     const nowMs = this.#options.nowMs();
     const ended = changed.filter(({ note, toldAtMs }) => note.attempt !== 'Begun' && toldAtMs !== undefined);
     const due = [...this.#running.values()].filter(({ note, toldAtMs }) =>
       toldAtMs === undefined
-        ? nowMs - note.beganAtMs >= noteTimes.tellBegunAfterMs
-        : nowMs - toldAtMs >= noteTimes.repeatBegunMs,
+        ? nowMs - note.beganAtMs >= eventTimes.tellBegunAfterMs
+        : nowMs - toldAtMs >= eventTimes.repeatBegunMs,
     );
     for (const attempt of due) attempt.toldAtMs = nowMs;
-    const latest = new Map<string, AttemptNote>();
+    const latest = new Map<string, AttemptEvent>();
     for (const { note, stepId } of [...ended, ...due]) {
       const id = recordIdOf(stepId);
       if (id !== undefined) latest.set(id, note);

@@ -15,7 +15,7 @@ import type { SettleContext } from '#core/execution/settle-context.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
-import { AttemptNotes } from './attempt-notes.ts';
+import { AttemptEventReporter } from './attempt-notes.ts';
 import { settleUnreadable } from './unreadable-message.ts';
 import { carry } from './carry.ts';
 import { explainLoss } from './explain-loss.ts';
@@ -57,7 +57,7 @@ export class InHand {
   readonly #options: InHandOptions;
   readonly #settler: Settler;
   readonly #performPorts: PerformPorts;
-  readonly #notes: AttemptNotes | undefined;
+  readonly #attemptEvents: AttemptEventReporter | undefined;
   readonly #watcher: SurvivorWatcher | undefined;
   readonly #context: Required<Omit<SettleContext, 'nowMs'>>;
   #busy = 0;
@@ -81,8 +81,8 @@ export class InHand {
     const { survivors } = ports.consumer;
     const terminate = (ids: ReadonlySet<string>): void => void runs.terminate(ids);
     this.#watcher = survivors && new SurvivorWatcher({ ...ports, survivors, isRevoked, terminate });
-    const write = ports.writeNotes;
-    this.#notes = write && new AttemptNotes({ ...ports, write, worker: settings.hostname, pod: settings.pod });
+    const write = ports.writeAttemptEvents;
+    this.#attemptEvents = write && new AttemptEventReporter({ ...ports, write, worker: settings.hostname, pod: settings.pod });
     const arityOf = (task: string): number | undefined => ports.tasks.get(task)?.arity;
     const defaultsOf = (task: string): TaskInfo | undefined => ports.tasks.get(task);
     this.#context = { newId: ports.newId, arityOf, defaultsOf, origin: settings.hostname };
@@ -130,7 +130,7 @@ export class InHand {
     const isClean = await idle;
     stop();
     this.#isCut = !isClean;
-    this.#notes?.close();
+    this.#attemptEvents?.close();
     this.#watcher?.close();
     return isClean;
   }
@@ -159,7 +159,7 @@ export class InHand {
 
   #release(delivery: Delivery): void {
     const { tag } = delivery;
-    this.#notes?.ended(delivery);
+    this.#attemptEvents?.ended(delivery);
     const { ports, runs, onRelease } = this.#options;
     this.#busy -= 1;
     if (this.#atOnce.delete(tag)) this.#tellRoom();
@@ -172,7 +172,7 @@ export class InHand {
   async #handle(delivery: Delivery, received: Begun): Promise<void> {
     const { ports } = this.#options;
     const beganMs = ports.nowMs();
-    if (received.todo === 'Run') this.#notes?.began(delivery, received.message);
+    if (received.todo === 'Run') this.#attemptEvents?.began(delivery, received.message);
     switch (received.todo) {
       case 'Bury': {
         const { code, message } = received.error;
@@ -203,7 +203,7 @@ export class InHand {
   async #endUnrun(delivery: Delivery, received: Begun & { todo: 'End' }, beganMs: number): Promise<void> {
     const { ports, runs } = this.#options;
     const { message, outcome: given, mergedInto } = received;
-    this.#notes?.began(delivery, message, mergedInto);
+    this.#attemptEvents?.began(delivery, message, mergedInto);
     const outcome = await (mergedInto === undefined ? explainLoss(message, given, ports) : runs.adopt(message, given));
     const isLogged = mergedInto !== undefined && outcome === given;
     await this.#end(delivery, message, { outcome, beganMs, isLogged, mergedInto });
@@ -231,7 +231,7 @@ export class InHand {
     const tell = (ended?: ResultMeta): void => {
       events.ended(message, outcome, { ended, beganMs });
       const end = endOf(outcome, { isRetried: ended?.status === 'RETRY', nowMs: ports.nowMs() });
-      this.#notes?.ended(delivery, end, 'traceback' in outcome ? outcome.traceback : null);
+      this.#attemptEvents?.ended(delivery, end, 'traceback' in outcome ? outcome.traceback : null);
     };
     if (outcome.kind === 'Requeued') {
       tell();

@@ -5,7 +5,7 @@ import type { LogicalClock } from '#core/celery/logical-clock.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { KeptCause } from '#core/deaths/death-cause.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import type { NoteWrite } from '#io/attempts/attempt-record.ts';
+import type { AttemptEventWrite } from '#io/attempts/attempt-record.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import type { AskWhereKnown } from '#io/brokers/task-places.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
@@ -90,7 +90,7 @@ export interface WorkerPorts extends WorkerClock {
   readonly heart?: Heart;
   readonly publishEvents?: PublishEvents;
   /** Writes attempt events. Absent where nobody reads them. */
-  readonly writeNotes?: (write: NoteWrite) => Promise<void>;
+  readonly writeAttemptEvents?: (write: AttemptEventWrite) => Promise<void>;
   /** Reads why an earlier worker died. Absent where no operator records that. */
   readonly readCause?: (incarnation: string) => Promise<KeptCause>;
   /** Stores the logs of attempts. Default: none are stored. */

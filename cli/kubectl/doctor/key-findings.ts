@@ -2,7 +2,7 @@
 // `unique`.
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { keyHold } from '#core/why/key-waits.ts';
-import { busiestText, keyNotes } from '#core/why/why-keys.ts';
+import { busiestText, keyRuleWarnings } from '#core/why/why-keys.ts';
 import { behind, tasksWait, type Why } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { isSet, type Call } from '../call.ts';
@@ -20,8 +20,8 @@ export async function keyFindings(call: Call): Promise<readonly Finding[]> {
     const about = `queue/${name}${isSet(call, 'allNamespaces') ? ` in ${namespace}` : ''}`;
     const keys = await readKeys(call, queue.metadata).catch(unlessRefused);
     findings.push(...held(queue, keys).map((why): Finding => ({ about, state: 'Good', ...why })));
-    for (const note of keys === undefined ? [] : keyNotes(queue, keys))
-      findings.push({ about, state: 'Note', ...note });
+    for (const warning of keys === undefined ? [] : keyRuleWarnings(queue, keys))
+      findings.push({ about, state: 'Note', ...warning });
   }
   return findings;
 }

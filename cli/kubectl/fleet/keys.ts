@@ -5,7 +5,7 @@ import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { BusyKey } from '#core/resources/queue-contents/parked.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { keyNotes, keysText } from '#core/why/why-keys.ts';
+import { keyRuleWarnings, keysText } from '#core/why/why-keys.ts';
 import { Unusable } from '../../exit-code.ts';
 import { isSet, type Call } from '../call.ts';
 import { outcomes } from '../outcome.ts';
@@ -35,8 +35,8 @@ export async function showKeys(call: Call): Promise<number> {
     terminal.out(`${at === 0 ? '' : '\n'}${plainLine(headOf(call, queue, keys))}\n`);
     const { busiestKeys = [] } = keys;
     if (busiestKeys.length > 0) printTable(busiestKeys, columns, { terminal, isWide: true });
-    const notes = keyNotes({ metadata: queue.metadata, spec: queue.spec }, keys);
-    for (const { sentence } of notes) terminal.out(`Note: ${plainLine(sentence)}\n`);
+    const warnings = keyRuleWarnings({ metadata: queue.metadata, spec: queue.spec }, keys);
+    for (const { sentence } of warnings) terminal.out(`Note: ${plainLine(sentence)}\n`);
   }
   return outcomes.Succeeded;
 }

@@ -43,7 +43,7 @@ export async function showTop(call: Call, pauseMs = usualPauseMs): Promise<numbe
         seen = await renderScreen(call, terminal.size().rows - 2);
         area.draw(seen);
       } catch (error) {
-        area.draw([...seen, ...staleNote(call, error)]);
+        area.draw([...seen, ...staleWarning(call, error)]);
       }
       const restMs = Math.max(pauseMs, restFactor * (performance.now() - beganMs));
       await pause(restMs, undefined, { signal }).catch(() => undefined);
@@ -58,7 +58,7 @@ export async function showTop(call: Call, pauseMs = usualPauseMs): Promise<numbe
  * Returns the warning that is shown below the last screen while the cluster does not respond. Rethrows errors that are
  * not transient.
  */
-function staleNote({ signal }: Call, error: unknown): readonly string[] {
+function staleWarning({ signal }: Call, error: unknown): readonly string[] {
   if (signal.aborted) return [];
   if (!isKubeError(error) || !error.retryable) throw error;
   return [`not up to date: ${failureText(error) ?? ''}`];

@@ -31,13 +31,13 @@ export function elementStates({ graph, status, tasks, nowMs }: RunSeen): SeenEle
   for (const [path, members] of Map.groupBy(tasks, ({ path }) => path)) seen.set(path, joined(members, nowMs));
   const { steps = [], handlers = [], failures = [] } = status;
   for (const row of [...steps, ...handlers]) seen.set(row.path, { ...seen.get(row.path), ...row });
-  for (const failure of failures) note(seen, failure);
-  for (const { type, ...handler } of handlers) if (type !== undefined) note(seen, { ...handler, type });
+  for (const failure of failures) recordFailure(seen, failure);
+  for (const { type, ...handler } of handlers) if (type !== undefined) recordFailure(seen, { ...handler, type });
   derive(graph, seen, status.state === 'Succeeded' ? 'Succeeded' : undefined);
   return seen;
 }
 
-function note(
+function recordFailure(
   seen: Map<string, SeenElement>,
   { path, type, message }: Pick<StepFailure, 'path' | 'type' | 'message'>,
 ): void {

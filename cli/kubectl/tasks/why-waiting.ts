@@ -8,7 +8,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { holdOf, wayOutFor } from '#core/why/key-waits.ts';
 import { queuesByName } from '#core/why/look-up.ts';
 import { together } from '#core/why/together.ts';
-import { busiestText, keyNotes, whyCycle } from '#core/why/why-keys.ts';
+import { busiestText, keyRuleWarnings, whyCycle } from '#core/why/why-keys.ts';
 import { whereElse, whyAttempt, whyResult } from '#core/why/why-unqueued-task.ts';
 import { whyWaitingTask } from '#core/why/why-waiting-task.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
@@ -92,7 +92,7 @@ export async function withKeys(call: Call, queue: QueueSeen, why: Why): Promise<
   const keys = isKeyed(queue) ? await readKeys(call, queue.metadata).catch(unlessRefused) : undefined;
   if (keys === undefined) return why;
   const sentence = [why.sentence, busiestText(keys) ?? []].flat().join('; ');
-  return together([{ ...why, sentence }, ...keyNotes(queue, keys)]);
+  return together([{ ...why, sentence }, ...keyRuleWarnings(queue, keys)]);
 }
 
 /** Adds the names of the tasks that wait in a queue to an explanation. */

@@ -75,7 +75,7 @@ export class PythonTasks {
           `the processes for Python's tasks end as they start (${status}); look at the app's receivers of worker_process_init`,
         ),
     });
-    const onEnd = (end: JobEnd, { ranMs }: { readonly ranMs: number }): void => this.#noteEnd(end, ranMs);
+    const onEnd = (end: JobEnd, { ranMs }: { readonly ranMs: number }): void => this.#onJobEnd(end, ranMs);
     this.worker = new PythonWorker({ ...options, processes: this.#processes, onEnd });
   }
 
@@ -119,7 +119,7 @@ export class PythonTasks {
     const { clock, log } = this.#options;
     const hasOwnTime = (): boolean => clock.isBehind;
     return {
-      ...storeAnswers({ ...this.#options, hasOwnTime, onSent: (id, pid) => this.#noteSent(id, pid) }),
+      ...storeAnswers({ ...this.#options, hasOwnTime, onSent: (id, pid) => this.#onTaskSent(id, pid) }),
       ...this.worker.answers,
       ...this.#processes.answers,
       log: ({ pid, level, text }: LogRequest) => {
@@ -131,14 +131,14 @@ export class PythonTasks {
     };
   }
 
-  #noteSent(id: string, pid: number): void {
+  #onTaskSent(id: string, pid: number): void {
     this.#sentIds.add(id);
     if (!this.#stoppedIds.has(this.worker.runIn(pid)?.id ?? '')) return;
     this.#stoppedIds.add(id);
     void this.#options.local.broker.revoke(new Set([id]));
   }
 
-  #noteEnd(end: JobEnd, ranMs: number): void {
+  #onJobEnd(end: JobEnd, ranMs: number): void {
     const { cost, log } = this.#options;
     const { id: taskId, task, state } = end;
     cost.charge(taskId, task, ranMs);

@@ -147,7 +147,7 @@ export class PythonWorker {
     const deliveries = claimMessages(local.broker.python, request);
     this.#claimed += deliveries.length;
     this.#due.push(...deliveries.map(({ tag, queue, text }) => ({ tag, queue, text, requeues: 0 })));
-    if (deliveries.length > 0) local.engine.noteWaiting(local.broker.depths(queues.names));
+    if (deliveries.length > 0) local.engine.recordWaiting(local.broker.depths(queues.names));
   }
 
   #hasQueued(): boolean {

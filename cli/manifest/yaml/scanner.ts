@@ -144,7 +144,7 @@ export class Scanner {
   }
 
   #openFlow(kind: TokenKind): void {
-    this.#noteKey();
+    this.#savePossibleKey();
     this.#keys.push(undefined);
     this.#mayBeKey = true;
     this.#addIndicator(kind);
@@ -188,13 +188,13 @@ export class Scanner {
   }
 
   #fetchInKey(tokenOf: () => Token): void {
-    this.#noteKey();
+    this.#savePossibleKey();
     this.#mayBeKey = false;
     this.#add(tokenOf());
   }
 
   #fetchPlain(): void {
-    this.#noteKey();
+    this.#savePossibleKey();
     const token = plainToken(this.#cursor, { indent: this.#indent + 1, isInFlow: this.#isInFlow });
     this.#mayBeKey = token.endsLine;
     this.#add(token);
@@ -225,7 +225,7 @@ export class Scanner {
     }
   }
 
-  #noteKey(): void {
+  #savePossibleKey(): void {
     if (!this.#mayBeKey) return;
     const { column, at: start, line } = this.#cursor;
     const token = this.#taken + this.#queue.length - this.#head;

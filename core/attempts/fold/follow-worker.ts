@@ -3,8 +3,8 @@
 // worker restarted end as `Lost`.
 import { unknownCause, type DeathCause } from '../../deaths/death-cause.ts';
 import type { TaskAttemptState } from '../../resources/queue-contents/task-attempt.ts';
-import { noteLimits, type AttemptNote, type AttemptState } from '../attempt-note.ts';
-import { podOf, type NoteBatch } from '../note-batch.ts';
+import { eventLimits, type AttemptEvent, type AttemptState } from '../attempt-note.ts';
+import { podOf, type AttemptEventBatch } from '../note-batch.ts';
 import {
   attemptName,
   type AttemptPod,
@@ -83,7 +83,7 @@ export const rollCallTakesMs = 2_000;
 /** Applies the batches of one worker, oldest first. Each attempt ends only once. */
 export function followWorker(
   before: FollowedWorker | undefined,
-  batches: readonly [NoteBatch, ...NoteBatch[]],
+  batches: readonly [AttemptEventBatch, ...AttemptEventBatch[]],
   { cluster, nowMs }: { readonly cluster: ClusterFacts; readonly nowMs: number },
 ): Followed {
   const known = withPod(before ?? newWorker(batches[0]), cluster);
@@ -101,12 +101,12 @@ export function followWorker(
   const { ended, tracebacks } = attempts;
   const failed = ended.filter(({ state }) => countedOutcomeOf(state) === 'failed').length;
   const counts = { ended: known.ended + ended.length, failed: known.failed + failed };
-  const running = [...attempts.running.values()].slice(0, noteLimits.inRollCall);
+  const running = [...attempts.running.values()].slice(0, eventLimits.inRollCall);
   const worker = { ...known, startedAtMs, serial, heardAtMs: nowMs, ...counts, running, unexplained };
   return { worker, ended, tracebacks };
 }
 
-function newWorker({ worker, podUid, startedAtMs }: NoteBatch): FollowedWorker {
+function newWorker({ worker, podUid, startedAtMs }: AttemptEventBatch): FollowedWorker {
   const at = { pod: podOf(worker), pool: '', revision: '', image: '' };
   return { at, podUid, startedAtMs, serial: 0, heardAtMs: 0, ended: 0, failed: 0, running: [] };
 }
@@ -162,12 +162,12 @@ class WorkerAttempts {
     this.running = new Map(running.map((attempt) => [keyOf(attempt), attempt]));
   }
 
-  read({ notes, running, tracebacks = {}, atMs }: NoteBatch): void {
+  read({ notes, running, tracebacks = {}, atMs }: AttemptEventBatch): void {
     // The snapshot also reveals attempts whose `Begun` event was lost.
-    for (const note of running ?? []) this.running.set(keyOf(note), this.#begun(note));
-    for (const note of notes) {
-      if (note.attempt === 'Begun') this.running.set(keyOf(note), this.#begun(note));
-      else this.#end(note, states[note.attempt], tracebacks);
+    for (const event of running ?? []) this.running.set(keyOf(event), this.#begun(event));
+    for (const event of notes) {
+      if (event.attempt === 'Begun') this.running.set(keyOf(event), this.#begun(event));
+      else this.#end(event, states[event.attempt], tracebacks);
     }
     if (running === undefined) return;
     const end = { state: 'Unknown', endedAtMs: atMs, error: undefined, untilMs: undefined } as const;
@@ -185,27 +185,27 @@ class WorkerAttempts {
     return this.ended.slice(before);
   }
 
-  #end(note: AttemptNote, state: TaskAttemptState, tracebacks: Readonly<Record<string, string>>): void {
-    const { endedAtMs = note.beganAtMs, error, untilMs, id, mergedInto } = note;
-    const ended = endedAttempt(this.#begun(note), this.#at, { state, endedAtMs, error, untilMs });
+  #end(event: AttemptEvent, state: TaskAttemptState, tracebacks: Readonly<Record<string, string>>): void {
+    const { endedAtMs = event.beganAtMs, error, untilMs, id, mergedInto } = event;
+    const ended = endedAttempt(this.#begun(event), this.#at, { state, endedAtMs, error, untilMs });
     // A duplicate call counts as `Merged`, so that one execution is one success or failure. Only the primary call's
     // running and waiting times describe the task.
     const isMerged = mergedInto !== undefined && state !== 'Revoked';
     this.ended.push(isMerged ? { ...ended, state: 'Merged', mergedInto, waitedMs: undefined } : ended);
-    this.running.delete(keyOf(note));
+    this.running.delete(keyOf(event));
     const traceback = error !== undefined && Object.hasOwn(tracebacks, id) ? tracebacks[id] : undefined;
-    if (traceback !== undefined) this.tracebacks.set(attemptName(note), traceback);
+    if (traceback !== undefined) this.tracebacks.set(attemptName(event), traceback);
   }
 
-  #begun(note: AttemptNote): BegunAttempt {
-    const known = this.running.get(keyOf(note));
+  #begun(event: AttemptEvent): BegunAttempt {
+    const known = this.running.get(keyOf(event));
     if (known !== undefined) return known;
-    const { id, stepId, task, retries, beganAtMs, dueAtMs } = note;
+    const { id, stepId, task, retries, beganAtMs, dueAtMs } = event;
     const isWaitEstimated = dueAtMs === undefined;
     const waitedMs = isWaitEstimated
-      ? this.#cluster.estimateWaitMs(note.queue, beganAtMs)
+      ? this.#cluster.estimateWaitMs(event.queue, beganAtMs)
       : Math.max(0, beganAtMs - dueAtMs);
-    const queue = this.#cluster.taskQueueOf(note.queue);
+    const queue = this.#cluster.taskQueueOf(event.queue);
     return { id, stepId, task, queue, retries, beganAtMs, waitedMs, isWaitEstimated };
   }
 }

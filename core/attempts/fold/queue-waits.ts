@@ -1,6 +1,6 @@
 // Estimates how long tasks waited in a queue. Celery's messages do not say when they were sent. But a queue delivers
 // its oldest message first, and periodic readings of its depth show since when that message has been there.
-import { noteFlow, waitsSince, type FlowReading, type QueueFlow } from '../../traffic/queue-flow.ts';
+import { recordFlowReading, waitsSince, type FlowReading, type QueueFlow } from '../../traffic/queue-flow.ts';
 
 /** From `atMs` on, the oldest message of the queue was one that arrived at `sinceMs`. */
 interface Head {
@@ -28,9 +28,9 @@ export class QueueWaits {
     const { atMs, waiting } = reading;
     const last = this.#heads.at(-1)?.sinceMs ?? 'unknown';
     if (waiting > 0 && this.#flow === undefined && last === 'unknown') this.#blindAtMs = atMs;
-    this.#flow = waiting === 0 ? undefined : noteFlow(this.#flow, reading);
+    this.#flow = waiting === 0 ? undefined : recordFlowReading(this.#flow, reading);
     const sinceMs = this.#flow === undefined ? 'empty' : (waitsSince(this.#flow) ?? atMs);
-    this.#note({ atMs, sinceMs: sinceMs === this.#blindAtMs ? 'unknown' : sinceMs });
+    this.#recordHead({ atMs, sinceMs: sinceMs === this.#blindAtMs ? 'unknown' : sinceMs });
   }
 
   /**
@@ -39,7 +39,7 @@ export class QueueWaits {
    */
   loseSight(atMs: number): void {
     this.#flow = undefined;
-    this.#note({ atMs, sinceMs: 'unknown' });
+    this.#recordHead({ atMs, sinceMs: 'unknown' });
   }
 
   /** Estimates how long a task that began at this time had waited. Returns undefined if that is unknown. */
@@ -49,7 +49,7 @@ export class QueueWaits {
     return sinceMs === 'empty' ? 0 : Math.round(beganAtMs - sinceMs);
   }
 
-  #note(head: Head): void {
+  #recordHead(head: Head): void {
     if (this.#heads.at(-1)?.sinceMs === head.sinceMs) return;
     const firstNeeded = this.#heads.findLastIndex(({ atMs }) => atMs < head.atMs - keptMs);
     this.#heads = [...this.#heads.slice(Math.max(0, firstNeeded)), head];

@@ -2,7 +2,7 @@
 // and whether the operator forgets it. Also adds the cause of a worker's death to attempts that were lost before it was
 // known.
 import type { DeathCause } from '../../deaths/death-cause.ts';
-import { noteTimes } from '../attempt-note.ts';
+import { eventTimes } from '../attempt-note.ts';
 import { endedAttempt, lostWith, startedAgain, type FollowedWorker } from './follow-worker.ts';
 import type { EndedAttempt } from './recorded-attempt.ts';
 
@@ -10,7 +10,7 @@ import type { EndedAttempt } from './recorded-attempt.ts';
  * A busy worker that has missed three snapshots of its running attempts is considered dead, unless its lease says
  * otherwise.
  */
-export const silentAfterMs = 3 * noteTimes.rollCallMs;
+export const silentAfterMs = 3 * eventTimes.rollCallMs;
 
 export interface WorkerSigns {
   readonly hasPod: boolean;

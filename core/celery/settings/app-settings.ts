@@ -80,7 +80,7 @@ const replacedSettings: readonly SettingVerdict[] = [
   replaced('beat_schedule_filename', 'a record in Redis', 'So each due entry is [sent once](beat.md).'),
 ];
 
-const withNotes: readonly SettingVerdict[] = [
+const workingWithCaveats: readonly SettingVerdict[] = [
   works(
     'task_acks_on_failure_or_timeout task_acks_on_failure task_acks_on_timeout task_reject_on_worker_lost',
     'They run a task again only if the app itself asks for late acknowledgement, and then [not for ever](../look-up/guarantees.md#how-a-task-ends-in-a-celery-pool). Otherwise `SettingsSafe` is `SettingsDormant`.',
@@ -158,7 +158,7 @@ const plain: readonly SettingVerdict[] = [
 /** What a pool does with each setting of the tested Celery releases, under the setting's current name. */
 export const appSettings: readonly SettingVerdict[] = [
   ...replacedSettings,
-  ...withNotes,
+  ...workingWithCaveats,
   ...plain,
   ...transportOptions,
 ];

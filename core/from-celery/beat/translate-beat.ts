@@ -9,7 +9,7 @@ import { readSchedule } from '#core/schedules/read-schedule.ts';
 import { scheduleKey } from '#core/schedules/run-times.ts';
 import { hasSetting, hiddenValue, settingOf, textSettingOf } from '../celery-settings.ts';
 import { numberOf } from '../celery-time.ts';
-import { Notes } from '../notes.ts';
+import { TranslationWarnings } from '../notes.ts';
 import { taskQueueName } from '../task-queue-name.ts';
 import { translateCanvas } from '../translate-canvas.ts';
 import { isFields, named, type Fields } from '../wire-signature.ts';
@@ -24,13 +24,13 @@ export interface TranslatedBeat {
 
 interface Reading {
   readonly settings: Fields;
-  readonly notes: Notes;
+  readonly notes: TranslationWarnings;
   readonly servesHighestFirst: boolean;
 }
 
 /** Accepts the output of `celery inspect conf --json`, the app's settings, or the bare `beat_schedule`. */
 export function translateBeat(value: unknown, servesHighestFirst: boolean): Result<TranslatedBeat, string> {
-  const notes = new Notes();
+  const notes = new TranslationWarnings();
   const settings = settingsIn(value, notes);
   const entries = settings && entriesIn(settings);
   if (settings === undefined || !isFields(entries) || Object.keys(entries).length === 0)
@@ -58,7 +58,7 @@ function entriesIn(settings: Fields): unknown {
   return settingOf(settings, 'beat_schedule') ?? settings['CELERYBEAT_SCHEDULE'];
 }
 
-function settingsIn(value: unknown, notes: Notes): Fields | undefined {
+function settingsIn(value: unknown, notes: TranslationWarnings): Fields | undefined {
   if (!isFields(value)) return undefined;
   if (entriesIn(value) !== undefined) return value;
   const inner = Object.values(value).filter(isFields);
@@ -120,7 +120,7 @@ function workflowOf(key: string, { task, args, kwargs, options }: Fields, readin
   const taskQueueOf = (queue: string) => taskQueueName(queue, defaultQueue);
   const translated = translateCanvas(call, { isForYaml: true, servesHighestFirst, taskQueueOf });
   if (!translated.ok) return fail(translated.error);
-  for (const note of translated.value.notes) notes.add(`${key} ${note}`, `in the entry ${named(key)}, ${note}`);
+  for (const warning of translated.value.notes) notes.add(`${key} ${warning}`, `in the entry ${named(key)}, ${warning}`);
   return ok({ ...translated.value.spec });
 }
 

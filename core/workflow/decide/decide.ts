@@ -90,7 +90,7 @@ export function decideHere(
   context: DecisionContext,
 ): Decision {
   const draft = draftOf(plan, known, context.blocks);
-  for (const observation of seen) note(draft, plan, observation, context);
+  for (const observation of seen) applyObservation(draft, plan, observation, context);
   for (;;) {
     const judge = judgeOf(plan, draft.state, context.run);
     const evaluation = evaluate(plan, draft.state, { ...context, judge });
@@ -173,7 +173,7 @@ function withRoom(slots: Slots, count: number): Slots {
   return longer;
 }
 
-function note(draft: Draft, plan: Plan, seen: Observation, context: DecisionContext): void {
+function applyObservation(draft: Draft, plan: Plan, seen: Observation, context: DecisionContext): void {
   const unchecked = recordOf(plan, draft.state, seen, context);
   if (unchecked === undefined) return;
   const record = checkedBatch(plan, draft.state, seen, unchecked);

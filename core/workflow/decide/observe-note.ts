@@ -1,6 +1,6 @@
 // Translates a worker's attempt event into an observation for the engine. These events reveal what the result backend
 // does not: that a task has started, or that it ended without storing a result.
-import type { AttemptNote, AttemptState } from '#core/attempts/attempt-note.ts';
+import type { AttemptEvent, AttemptState } from '#core/attempts/attempt-note.ts';
 import { stringifyJson, nullText } from '#core/base/json-text.ts';
 import { engineFailure, type Failure } from '../state/failure.ts';
 import type { Observation } from './observation.ts';
@@ -18,29 +18,29 @@ const withoutResult: Partial<Record<AttemptState, string>> = {
  * Whether the attempt is still active, whatever queues and other workers say: its worker runs it, or has replaced the
  * task.
  */
-export function goesOn(note: AttemptNote | undefined): boolean {
-  return note?.attempt === 'Begun' || note?.attempt === 'Replaced';
+export function goesOn(event: AttemptEvent | undefined): boolean {
+  return event?.attempt === 'Begun' || event?.attempt === 'Replaced';
 }
 
 /** Whether the attempt is over although it may have no result. If it has one, that takes precedence over the event. */
-export function endsStep(note: AttemptNote | undefined): boolean {
-  return note !== undefined && (note.attempt === 'Stopped' || note.attempt in withoutResult);
+export function endsStep(event: AttemptEvent | undefined): boolean {
+  return event !== undefined && (event.attempt === 'Stopped' || event.attempt in withoutResult);
 }
 
 /** Returns the observation for an attempt event, or undefined where the stored result says more. */
-export function observeNote({ step, member, attempt }: At, note: AttemptNote): Observation | undefined {
-  const at = { step, member, attempt, worker: note.worker };
-  if (goesOn(note)) return { ...at, seen: 'Started' };
-  if (note.attempt === 'Retrying') return { ...at, seen: 'Retrying' };
-  if (note.attempt === 'Stopped') return { ...at, seen: 'Revoked', failure: revocationOf(note) };
-  const why = withoutResult[note.attempt];
+export function observeAttemptEvent({ step, member, attempt }: At, event: AttemptEvent): Observation | undefined {
+  const at = { step, member, attempt, worker: event.worker };
+  if (goesOn(event)) return { ...at, seen: 'Started' };
+  if (event.attempt === 'Retrying') return { ...at, seen: 'Retrying' };
+  if (event.attempt === 'Stopped') return { ...at, seen: 'Revoked', failure: revocationOf(event) };
+  const why = withoutResult[event.attempt];
   if (why === undefined) return undefined;
-  const error = note.error === undefined ? '' : `: ${note.error}`;
+  const error = event.error === undefined ? '' : `: ${event.error}`;
   return { ...at, seen: 'Failed', failure: engineFailure('NoResult', why, error) };
 }
 
 /** Builds the failure of a revoked task, as Celery stores it. */
-function revocationOf({ error = 'revoked', worker }: AttemptNote): Failure {
+function revocationOf({ error = 'revoked', worker }: AttemptEvent): Failure {
   const exc = { exc_type: 'TaskRevokedError', exc_message: [error], exc_module: 'celery.exceptions' };
   return { exc: stringifyJson(exc), traceback: nullText, worker };
 }

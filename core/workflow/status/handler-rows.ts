@@ -16,7 +16,7 @@ export interface FailedHandlers {
 }
 
 /** Counts a handler if it failed. */
-export function noteFailed({ evaluation }: RunView, failed: FailedHandlers, handler: TaskSlot): void {
+export function countIfFailed({ evaluation }: RunView, failed: FailedHandlers, handler: TaskSlot): void {
   if (evaluation.states[handler.at] !== 'Failed') return;
   failed.count += 1;
   if (failed.few.length < limits.statusFailures) failed.few.push(handler);

@@ -18,7 +18,7 @@ import { shownIdOf, type RunIdentity } from '../publish/message.ts';
 import type { Reports } from '../decide/observation.ts';
 import { isInFlight, readSlot, slotStateAt } from '../state/slots.ts';
 import { nameOf, rowsOf, type TaskSlot } from './step-rows.ts';
-import { failedHandlerText, handlerRows, noteFailed, type FailedHandlers } from './handler-rows.ts';
+import { failedHandlerText, handlerRows, countIfFailed, type FailedHandlers } from './handler-rows.ts';
 import { shownError } from '../state/shown-error.ts';
 import { expectedTasks } from './expected-tasks.ts';
 import { firstItemOf, itemPathOf } from './item-path.ts';
@@ -78,7 +78,7 @@ function tallyOf(view: RunView, failedHandlers: FailedHandlers): Tally {
   const tally: Tally = { ...none, active: new Set(), failures: [], givenUp: [], cancelled: [] };
   forEachTaskSlot(plan, state.maps, (step, member, at) => {
     if (step.role === 'Member') count(tally, view, { step, member, at });
-    else noteFailed(view, failedHandlers, { step, member, at });
+    else countIfFailed(view, failedHandlers, { step, member, at });
   });
   for (const step of plan.steps)
     if (step.kind !== 'Task' && step.role === 'Member') countFailedItself(tally, view, step);

@@ -3,7 +3,7 @@
 import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { BusyKey } from '#core/resources/queue-contents/parked.ts';
-import { keyNotes, keysText } from '#core/why/why-keys.ts';
+import { keyRuleWarnings, keysText } from '#core/why/why-keys.ts';
 import type { QueueRow } from '../../messages.ts';
 import { asProblem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';
@@ -38,7 +38,7 @@ function Counts({ queue, backlog }: { readonly queue: QueueRow['seen']; readonly
           ? ` Keys are arguments of tasks: to see them, ask for the role edit in ${queue.metadata.namespace}.`
           : ''}
       </p>
-      {keyNotes(queue, backlog).map(({ sentence }) => (
+      {keyRuleWarnings(queue, backlog).map(({ sentence }) => (
         <p key={sentence}>Note: {sentence}.</p>
       ))}
       {busiestKeys.length === 0 ? null : <KeyTable keys={busiestKeys} />}

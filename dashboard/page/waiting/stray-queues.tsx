@@ -17,24 +17,24 @@ const MOST = 10;
 /** Renders nothing if there are no warnings. */
 export function StrayQueues() {
   const namespaces = useNamespacesWithQueues();
-  const { value: notes = [] } = useRemote(
+  const { value: warnings = [] } = useRemote(
     namespaces && `strays ${namespaces.join(' ')}`,
-    (signal) => readEvery(namespaces ?? [], (namespace) => notesIn(namespace, signal)),
+    (signal) => readEvery(namespaces ?? [], (namespace) => readStrayWarnings(namespace, signal)),
     { everyMs: RENEW_MS },
   );
-  if (notes.length === 0) return null;
+  if (warnings.length === 0) return null;
   return (
     <>
       <h2>Queues without a TaskQueue</h2>
-      {notes.slice(0, MOST).map((why) => (
+      {warnings.slice(0, MOST).map((why) => (
         <Diagnosis key={why.sentence} why={why} />
       ))}
-      {notes.length > MOST ? <p className="faint">{notes.length - MOST} more</p> : null}
+      {warnings.length > MOST ? <p className="faint">{warnings.length - MOST} more</p> : null}
     </>
   );
 }
 
-async function notesIn(namespace: string, signal: AbortSignal): Promise<readonly Why[]> {
+async function readStrayWarnings(namespace: string, signal: AbortSignal): Promise<readonly Why[]> {
   const query = new URLSearchParams({ labelSelector: strayLabel }).toString();
   const response = await request(`${dataPath('backlogs', namespace)}?${query}`, { signal });
   const { items } = (await response.json()) as { items: readonly Backlog[] };

@@ -210,7 +210,7 @@ interface BoxHeadProps {
 }
 
 function BoxHead({ standing = { state: 'Waiting' }, title, element, children }: BoxHeadProps) {
-  const notes = [boundWords(element), waitWords(standing) ?? ''].filter((words) => words !== '');
+  const captions = [boundWords(element), waitWords(standing) ?? ''].filter((words) => words !== '');
   return (
     <>
       <div className="box-head">
@@ -219,7 +219,7 @@ function BoxHead({ standing = { state: 'Waiting' }, title, element, children }: 
         <BoxCounts {...standing} />
         {children}
       </div>
-      {notes.length === 0 ? null : <p className="box-notes">{notes.join('; ')}</p>}
+      {captions.length === 0 ? null : <p className="box-notes">{captions.join('; ')}</p>}
     </>
   );
 }

@@ -61,7 +61,7 @@ export function standingsOf(root: GraphElement, status: WorkflowStatus): Readonl
   const standings = new Map<string, Standing>();
   const known = { rows, tallies, rest };
   const visit = (element: GraphElement, around: string): void => {
-    if (handlerRoles.has(element.role)) noteHandler(element, handlerState, standings);
+    if (handlerRoles.has(element.role)) recordHandlerStatus(element, handlerState, standings);
     else {
       const own = standing(element, known, around);
       standings.set(element.path, own);
@@ -96,9 +96,9 @@ type HandlerState = (path: string) => string;
  * Records the status of a handler and everything inside it. Status lists only tasks, so the state of a composite
  * element is derived from its members.
  */
-function noteHandler(element: GraphElement, stateAt: HandlerState, found: Map<string, Standing>): Tally {
+function recordHandlerStatus(element: GraphElement, stateAt: HandlerState, found: Map<string, Standing>): Tally {
   const { path, kind, children } = element;
-  const inner = children.map((child) => ({ role: child.role, tally: noteHandler(child, stateAt, found) }));
+  const inner = children.map((child) => ({ role: child.role, tally: recordHandlerStatus(child, stateAt, found) }));
   if (isLeaf(element)) {
     const state = stateAt(kind === 'map' ? `${path}.map` : path);
     found.set(path, { state });

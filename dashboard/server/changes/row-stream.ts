@@ -44,7 +44,7 @@ export class RowStream {
   async run(): Promise<void> {
     const { rows, signal, timers } = this.#options;
     const subscriptions = [...this.#topics.keys()].map((topic) =>
-      rows.subscribe(topic, (change) => this.#note(change)),
+      rows.subscribe(topic, (change) => this.#onChange(change)),
     );
     try {
       this.#checkAtMs = timers.nowMs() + checkMs;
@@ -61,8 +61,8 @@ export class RowStream {
     }
   }
 
-  #note(change: RowChange): void {
-    if (this.#topics.get(change.topic)?.note(change) !== true) return;
+  #onChange(change: RowChange): void {
+    if (this.#topics.get(change.topic)?.record(change) !== true) return;
     this.#hasNews = true;
     this.#wake();
   }

@@ -45,7 +45,7 @@ export class TopicChanges {
   }
 
   /** Records a change. Returns whether the stream has something to do. */
-  note(change: RowChange): boolean {
+  record(change: RowChange): boolean {
     if (!this.#isVisible(change.namespace)) {
       this.#hasUnknown ||= this.#reviewed?.has(change.namespace) === false;
       return this.#hasUnknown;

@@ -65,7 +65,7 @@ function takeFrom(broker: MemoryBroker, { queue, list }: PriorityList, claim: Cl
     const tag = `${tagHead(incarnation)}${queue}:${firstTag + deliveries.length}`;
     const taken = broker.take(list, { tag, queue }, fits);
     if (taken === undefined) return;
-    broker.traffic.noteStart(queue);
+    broker.traffic.recordStart(queue);
     const suspicion = broker.deaths.suspicionOf(taken.text);
     deliveries.push(suspicion === undefined ? taken : { ...taken, suspicion });
     if (suspicion !== undefined) claim.room = Math.min(claim.room, suspicion.atOnce);

@@ -63,7 +63,7 @@ export class MemoryTraffic {
     return startsWithin(rules, traffic, this.#nowMs()) > 0;
   }
 
-  noteStart(queue: string): void {
+  recordStart(queue: string): void {
     const { everyMs = 0 } = this.#rules.get(queue) ?? {};
     if (everyMs === 0) return;
     const nextAtMs = this.#nextAtMs.get(queue) ?? 0;

@@ -109,7 +109,7 @@ export class ActiveQueues {
    * Call it when consuming from RabbitMQ has failed. If the connection is at fault, the locks are released, since
    * another worker's connection may still work.
    */
-  noteFailure(error: unknown): void {
+  onConsumeFailure(error: unknown): void {
     if (!isQueueError(error)) this.#standsDownUntilMs = processTimers.nowMs() + STAND_DOWN_MS;
   }
 

@@ -38,7 +38,7 @@ export class KnownWorkers {
     }));
   }
 
-  note(nodename: string): void {
+  markSeen(nodename: string): void {
     const nowMs = Date.now();
     if (nowMs - (this.#writtenAtMs.get(nodename) ?? 0) < WRITTEN_EVERY_MS) return;
     this.#writtenAtMs.set(nodename, nowMs);

@@ -137,12 +137,12 @@ class ConsumerOnRabbit implements RabbitConsumer {
 
   async settle(batch: readonly Settlement[]): Promise<void> {
     const putBack = batch.flatMap(({ tag, publications }) => this.#taken.putBack(tag, publications));
-    await this.#taken.note(putBack, overSeconds.notOver);
+    await this.#taken.recordEnded(putBack, overSeconds.notOver);
     // If the settlement only acknowledges, the end is recorded first, because a copy may be claimed as soon as the
     // message has no holder.
-    await this.#taken.noteOver(batch.filter(isOnlyRelease));
+    await this.#taken.recordEndsWithoutProof(batch.filter(isOnlyRelease));
     await this.#returned.settle(batch);
-    await this.#taken.noteOver(batch.filter((each) => !isOnlyRelease(each)));
+    await this.#taken.recordEndsWithoutProof(batch.filter((each) => !isOnlyRelease(each)));
     const over = batch.filter(isOver).flatMap(({ tag }) => this.#taken.find(tag));
     this.#taken.release(
       batch.flatMap(({ tag }) => this.#taken.find(tag)),
@@ -267,7 +267,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     }
     const left = [...this.#returned.left].map(([queue, { count }]) => [queue, count] as const);
     const deliveries = await this.#feed.take(room, new Map(left), this.#returned.weights).catch((error: unknown) => {
-      this.#active.noteFailure(error);
+      this.#active.onConsumeFailure(error);
       throw error;
     });
     this.#unconfirmed = deliveries.map((delivery) => this.#tagged(delivery));

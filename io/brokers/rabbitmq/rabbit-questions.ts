@@ -26,7 +26,7 @@ const ANSWER_AT_LEAST_MS = 250;
 const LOOK_EVERY_MS = 10;
 const CONNECT_WITHIN_MS = 5_000;
 
-type Workers = Pick<KnownWorkers, 'ready' | 'names' | 'note' | 'isConnected'>;
+type Workers = Pick<KnownWorkers, 'ready' | 'names' | 'markSeen' | 'isConnected'>;
 
 /** The sending side of Celery's remote control. */
 export class RabbitQuestions implements AsksWorkers {
@@ -124,7 +124,7 @@ export class RabbitQuestions implements AsksWorkers {
   #hear(text: string): void {
     const reply = decodeControlReply(text);
     if (reply === undefined) return;
-    this.#workers.note(reply.nodename);
+    this.#workers.markSeen(reply.nodename);
     this.#replies.get(reply.ticket)?.push(reply);
   }
 

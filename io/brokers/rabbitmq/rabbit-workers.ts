@@ -59,9 +59,9 @@ export function openRabbitWorkers({ transport, client, prefix, settleMs }: Rabbi
         const leaving = leavingNodename(text);
         if (leaving !== undefined) for (const { left } of listeners) left(leaving);
       },
-      (nodename) => workers.note(nodename),
+      (nodename) => workers.markSeen(nodename),
     );
-    inquiry.noteConnected();
+    inquiry.markConnected();
     isListening = true;
     for (const { missed } of listeners) missed();
   });

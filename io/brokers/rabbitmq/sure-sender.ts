@@ -13,7 +13,7 @@ export interface Outgoing extends AmqpPublication {
 
 export interface SenderPorts extends Pick<AmqpTransport, 'publish' | 'prepare'> {
   /** Called whenever a full queue refuses a message. */
-  readonly noteFull?: (queue: string) => void;
+  readonly markFull?: (queue: string) => void;
 }
 
 /** Remembers across calls which messages RabbitMQ has confirmed, to create as few copies as possible. */
@@ -44,7 +44,7 @@ export class SureSender {
     for (const [message, fate] of await this.#publish(missing)) fates.set(message, fate);
     const full = unsent.filter((each) => fates.get(each) === 'Refused' && isTaskMessage(each));
     for (const { queue, about } of full) {
-      this.#ports.noteFull?.(queue);
+      this.#ports.markFull?.(queue);
       if (keeps(queue)) this.#kept.add(about);
     }
     for (const [message, fate] of fates)

@@ -52,14 +52,14 @@ export class WishedQueues implements SenderPorts {
     return this.#transport.publish(messages);
   }
 
-  readonly noteFull = (queue: string): void => {
+  readonly markFull = (queue: string): void => {
     this.#client.set(this.#keys.full(queue), '1', 'EX', FULL_SECONDS).catch(() => undefined);
   };
 
   /** Returns the queues that recently refused a message because they are full. */
   async findFull(queues: readonly string[]): Promise<ReadonlySet<string>> {
     if (queues.length === 0) return new Set();
-    const notes = await answered(this.#client.mget(queues.map((queue) => this.#keys.full(queue))));
-    return new Set(queues.filter((_queue, index) => notes[index] != null));
+    const flags = await answered(this.#client.mget(queues.map((queue) => this.#keys.full(queue))));
+    return new Set(queues.filter((_queue, index) => flags[index] != null));
   }
 }

@@ -50,7 +50,7 @@ export class ListSearch {
   }
 
   /** Call it when a message was removed: one that was found, or without `mark` the oldest. */
-  noteRemoved(mark?: string): void {
+  onRemoved(mark?: string): void {
     this.#passed = Math.max(0, this.#passed - 1);
     const at = mark === undefined ? -1 : this.#marks.lastIndexOf(mark);
     if (at >= 0) this.#marks.splice(at, 1);

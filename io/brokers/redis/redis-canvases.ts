@@ -113,7 +113,7 @@ export class RedisCanvases implements CanvasBroker {
   }
 
   #waiting(queue: string, location: MessageLocation, remove: () => Promise<unknown>): WaitingMessage {
-    const removed = (): void => this.#searches.get(queue)?.get(location.list)?.noteRemoved(location.mark);
+    const removed = (): void => this.#searches.get(queue)?.get(location.list)?.onRemoved(location.mark);
     return {
       text: location.text,
       remove: () =>

@@ -159,7 +159,7 @@ class ConsumerOnRedis implements RedisConsumer {
       if (tag === undefined) continue;
       const death = this.#held.get(tag);
       this.#held.delete(tag);
-      this.#wake.noteEnded();
+      this.#wake.onTaskEnded();
       if (death !== undefined && isCleared(publications)) deaths.push(death);
     }
     if (deaths.length > 0) await this.#clear(deaths);

@@ -25,7 +25,7 @@ export class RedisInquiry {
         ? `the operator's account may not ask the workers of the broker: it needs ${questions.rightsWanted()}`
         : undefined;
     this.#inquiry = new Inquiry({ questions, settleMs, refusalIn });
-    client.on('ready', () => this.#inquiry.noteConnected());
+    client.on('ready', () => this.#inquiry.markConnected());
   }
 
   ask(ids: ReadonlySet<string>): Promise<Census> {

@@ -90,7 +90,7 @@ export class RedisWake {
   }
 
   /** Call it when a task of this worker has ended. A queue or key at its `maxInFlight` may now have a free permit. */
-  noteEnded(): void {
+  onTaskEnded(): void {
     if (this.#wake !== undefined && this.#waitsForPermit) this.#wake();
     else this.#hasFreedPermit = true;
   }

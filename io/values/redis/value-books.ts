@@ -70,7 +70,7 @@ export class ValueBooks {
   }
 
   /** Records why a value could not be written to the volume. Without a text, clears the error. */
-  async noteTrouble(text?: string): Promise<void> {
+  async setVolumeError(text?: string): Promise<void> {
     if (text === undefined) await this.#redis.del(this.#troubleKey);
     else await this.#redis.set(this.#troubleKey, text, 'PX', volumeTroubleMs);
   }

@@ -7,12 +7,12 @@ import type { ValueStore } from '../value-store.ts';
  * workers mount the volume. Only the worker that reported an error clears it: another worker's small value may still
  * fit.
  */
-export function reportedVolume(volume: ValueStore, books: Pick<ValueBooks, 'noteTrouble'>): ValueStore {
+export function reportedVolume(volume: ValueStore, books: Pick<ValueBooks, 'setVolumeError'>): ValueStore {
   let hasReported = false;
-  const note = async (text?: string): Promise<void> => {
+  const report = async (text?: string): Promise<void> => {
     hasReported = text !== undefined;
     // The report expires by itself, and failing to write it must not fail the task.
-    await books.noteTrouble(text).catch(() => undefined);
+    await books.setVolumeError(text).catch(() => undefined);
   };
   return {
     url: volume.url,
@@ -22,10 +22,10 @@ export function reportedVolume(volume: ValueStore, books: Pick<ValueBooks, 'note
       try {
         await volume.put(location, content);
       } catch (error) {
-        await note(errorText(error));
+        await report(errorText(error));
         throw error;
       }
-      if (hasReported) await note();
+      if (hasReported) await report();
     },
   };
 }

@@ -56,7 +56,7 @@ export class CanvasIntake {
     } finally {
       const { isUnsearched, handedOut } = pass.inner;
       const bound = room.lacksMemory ? 'OperatorFull' : this.#bounds.get(key);
-      this.#deps.canvasHolds.note(key, { bound, isUnsearched, handedOut: handedOut.count });
+      this.#deps.canvasHolds.set(key, { bound, isUnsearched, handedOut: handedOut.count });
     }
   }
 
@@ -64,7 +64,7 @@ export class CanvasIntake {
   forget(key: string): void {
     this.#inner.get(key)?.close();
     for (const each of [this.#inner, this.#bounds, this.#blockedUntilMs]) each.delete(key);
-    this.#deps.canvasHolds.note(key, undefined);
+    this.#deps.canvasHolds.set(key, undefined);
   }
 
   #innerOf(queue: TaskQueue, { canvases }: CanvasPorts): InnerCanvases {
@@ -101,7 +101,7 @@ export class CanvasIntake {
 
   #awaitMessage(pass: Pass, room: Room): Requeue | undefined {
     const { queue, ports, inner } = pass;
-    inner.noteEmpty();
+    inner.markEmpty();
     if (!makesObjects(queue, room)) ports.canvases.onMessage?.(wireNameOf(queue), () => this.#wake(keyOf(queue)));
     return this.#lookAgain(pass);
   }

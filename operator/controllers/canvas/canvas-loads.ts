@@ -46,7 +46,7 @@ export class CanvasLoads {
   }
 
   /** Updates the counts for a change of a CanvasRun. */
-  note({ object, previous }: Change<ObjectlessRun>): void {
+  onCanvasRunChange({ object, previous }: Change<ObjectlessRun>): void {
     if (previous !== undefined) this.#count(previous, -1);
     if (object !== undefined) this.#count(object, 1);
   }

@@ -112,7 +112,7 @@ function wakes(
       if (supportOf(object) !== supportOf(previous)) wakeDirect(key);
     }),
     objectless.subscribe((change) => {
-      loads.note(change);
+      loads.onCanvasRunChange(change);
       const { object, previous } = change;
       const key = previous !== undefined && (object === undefined || !isRunning(object)) && queueKeyOf(previous);
       if (typeof key === 'string' && full.has(key)) running.enqueue(key);

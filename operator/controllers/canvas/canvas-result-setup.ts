@@ -67,12 +67,12 @@ function onRunChange(
     reflectors.workflows.subscribe(({ key, object, previous }) => {
       const canvas = object ?? previous;
       if (canvas === undefined || sentCanvasOf(canvas) === undefined) return;
-      if (object === undefined) controller.noteDeleted(canvas);
+      if (object === undefined) controller.markDeleted(canvas);
       running.enqueue(key);
     }),
     objectless.subscribe(({ key, object, previous }) => {
       // A finished CanvasRun is removed only after its result was stored for the client.
-      if (object === undefined && previous !== undefined && isLive(previous)) controller.noteDeleted(previous);
+      if (object === undefined && previous !== undefined && isLive(previous)) controller.markDeleted(previous);
       running.enqueue(key);
     }),
   ];

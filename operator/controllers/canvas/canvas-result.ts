@@ -60,7 +60,7 @@ export class CanvasResultController implements Controller {
   }
 
   /** Call it when this Workflow was deleted. Its client still waits for an outcome. */
-  noteDeleted(workflow: Workflow): void {
+  markDeleted(workflow: Workflow): void {
     this.#deleted.set(keyOf(workflow), workflow);
   }
 

@@ -101,7 +101,7 @@ export class InnerCanvases {
     if (this.#found.size > 0 && this.#found.delete(text)) this.#foundBytes -= text.length;
   }
 
-  noteEmpty(): void {
+  markEmpty(): void {
     this.#clear();
     this.#state = 'Done';
   }

@@ -60,8 +60,8 @@ function withWarning(reading: WantedWorkflow, { undeclared, failures, silent }: 
   const workers = `${silent} Celery ${silent === 1 ? 'worker has' : 'workers have'} not answered for ${patienceMs / 1_000} s`;
   const causes = [...(silent === 0 ? [] : [workers]), ...failures];
   if (causes.length === 0) return reading;
-  const note = `${causes.join(', and ')}, so the queue and priority that @app.task(…) or task_routes give to ${undeclared.join(', ')} may be missing`;
-  return { ...reading, notes: [...reading.notes, note] };
+  const warning = `${causes.join(', and ')}, so the queue and priority that @app.task(…) or task_routes give to ${undeclared.join(', ')} may be missing`;
+  return { ...reading, notes: [...reading.notes, warning] };
 }
 
 /** While the app of a pool has not replied, an earlier reply may come from an earlier image, and does not count. */

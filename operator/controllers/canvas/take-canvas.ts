@@ -18,7 +18,7 @@ import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { createObject, readObject } from '#io/kube/verbs.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
-import { recordNotes } from '../../objectless/hand-over.ts';
+import { recordCanvasWarnings } from '../../objectless/hand-over.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { asInner, largeBytesOf, sentCanvasOf } from './canvas-workflow.ts';
@@ -61,7 +61,7 @@ const longMessage = 16 * 1024;
 /**
  * Maximum number of distinct warnings of one kind for a queue. They may differ for each canvas, and each costs a write.
  */
-const mostNotes = 20;
+const maxWarningsPerKind = 20;
 const longestWhy = 900;
 
 /** Takes the given messages of a canvas queue, and returns what happened to each. */
@@ -187,7 +187,7 @@ async function storeFromTemplate(reading: Wanted, call: TemplateCall, context: S
 function warnOnce(notes: readonly string[], { queue, deps, noted }: QueueContext & Pick<Intake, 'noted'>): void {
   if (notes.length === 0) return;
   const news = notes.filter((note) => isNews(noted, `${keyOf(queue)} note `, note));
-  recordNotes({ resource: resources.taskQueues, regarding: queue }, news, deps);
+  recordCanvasWarnings({ resource: resources.taskQueues, regarding: queue }, news, deps);
 }
 
 /**
@@ -210,7 +210,7 @@ function warnOfRefusal(
 
 /** Records the text and returns true, unless it was seen before or there are too many of its kind. */
 function isNews(noted: Set<string>, kind: string, text: string): boolean {
-  if (noted.has(kind + text) || [...noted].filter((each) => each.startsWith(kind)).length >= mostNotes) return false;
+  if (noted.has(kind + text) || [...noted].filter((each) => each.startsWith(kind)).length >= maxWarningsPerKind) return false;
   noted.add(kind + text);
   return true;
 }
@@ -225,7 +225,7 @@ async function create(
   try {
     const created = await createObject<Workflow>(client, resources.workflows, wanted);
     reflectors.workflows.expected.add(created);
-    recordNotes({ resource: resources.workflows, regarding: created }, notes, deps);
+    recordCanvasWarnings({ resource: resources.workflows, regarding: created }, notes, deps);
     return undefined;
   } catch (error) {
     if (isKubeError(error, 'AlreadyExists')) return takenName(id, { queue, deps });

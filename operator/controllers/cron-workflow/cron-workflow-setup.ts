@@ -26,15 +26,15 @@ export function createCronWorkflowController(deps: ScheduleDeps): ControllerSetu
     concurrency,
     wire: (running) => {
       // All Workflows of a schedule must be indexed before it is reconciled.
-      const noteAll = (namespaces: Pick<Share, 'has'>): void => {
+      const indexWorkflows = (namespaces: Pick<Share, 'has'>): void => {
         for (const object of workflows.list())
-          if (namespaces.has(object.metadata.namespace)) owned.note({ key: keyOf(object), object });
+          if (namespaces.has(object.metadata.namespace)) owned.onChange({ key: keyOf(object), object });
       };
-      noteAll(share);
+      indexWorkflows(share);
       subscriptions.push(
-        share.onGain(noteAll),
+        share.onGain(indexWorkflows),
         workflows.subscribe((change) => {
-          for (const key of owned.note(change)) running.enqueue(key);
+          for (const key of owned.onChange(change)) running.enqueue(key);
         }),
         cronWorkflows.subscribe(({ key }) => running.enqueue(key)),
         onClockJump(deps, () => {

@@ -22,7 +22,7 @@ export class OwnedWorkflows {
   }
 
   /** Applies a watch event. Returns the keys of the schedules that need to be reconciled. */
-  note({ object, previous }: Change<Workflow>): readonly string[] {
+  onChange({ object, previous }: Change<Workflow>): readonly string[] {
     const [before, after] = [previous, object].map((each) => each && ownerKeyOf(each));
     if (before !== undefined && previous !== undefined) this.#remove(before, previous, object === undefined);
     if (after !== undefined && object !== undefined)

@@ -1,7 +1,7 @@
 // Annotates each worker pod as busy or idle, so that the Cluster Autoscaler and Karpenter remove only nodes whose
 // workers run no tasks.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { continuedSpell, decideNote, type EvictionNote, type Spell } from '#core/scaling/node-removal.ts';
+import { continuedSpell, decideEvictionState, type EvictionState, type Spell } from '#core/scaling/node-removal.ts';
 import type { AnnotationPatch } from '#io/kube/annotate.ts';
 import { deletionCostAnnotation, type WorkerPod } from '../../observed/worker-pods.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -19,7 +19,7 @@ const doNotDisruptAnnotation = 'karpenter.sh/do-not-disrupt';
  * Maintains the annotations on the pods of one pool. Without them no node would ever be removed, because worker pods
  * have an `emptyDir`.
  */
-export class PodNotes {
+export class EvictionAnnotations {
   readonly #annotator: PodAnnotator;
   readonly #log: ControllerDeps['log'];
   /** Each pod's current busy or idle period, by pod UID. */
@@ -34,7 +34,7 @@ export class PodNotes {
    * Writes the annotations that are due, if the state of the pool's workers is known. Resolves to the time when more
    * may be due.
    */
-  async note(
+  async sync(
     { spec }: WorkerPool,
     workers: readonly WorkerPod[] | undefined,
     nowMs: number,
@@ -48,7 +48,7 @@ export class PodNotes {
     const tellsKarpenter = spec.podAnnotations?.[doNotDisruptAnnotation] === undefined;
     const due = workers.map((pod) => {
       const spell = spells.get(pod.uid);
-      return { pod, ...(spell === undefined ? {} : decideNote(spell, notedOf(pod, tellsKarpenter), nowMs)) };
+      return { pod, ...(spell === undefined ? {} : decideEvictionState(spell, annotatedStateOf(pod, tellsKarpenter), nowMs)) };
     });
     await Promise.all(
       due.flatMap(({ pod, note }) => (note === undefined ? [] : [this.#write(pod, note, tellsKarpenter)])),
@@ -58,10 +58,10 @@ export class PodNotes {
   }
 
   /** Does not throw: an annotation that could not be written is due again in the next reconcile. */
-  async #write({ object, cost }: WorkerPod, note: EvictionNote, tellsKarpenter: boolean): Promise<void> {
-    const forKarpenter = tellsKarpenter ? { [doNotDisruptAnnotation]: note === 'Busy' ? 'true' : null } : {};
+  async #write({ object, cost }: WorkerPod, state: EvictionState, tellsKarpenter: boolean): Promise<void> {
+    const forKarpenter = tellsKarpenter ? { [doNotDisruptAnnotation]: state === 'Busy' ? 'true' : null } : {};
     try {
-      await this.#annotator.annotate(object, { ...annotationsOf(note, cost), ...forKarpenter });
+      await this.#annotator.annotate(object, { ...annotationsOf(state, cost), ...forKarpenter });
     } catch (error) {
       this.#log.debug({ pod: object.metadata.name, err: error }, 'could not note whether a pod is busy');
     }
@@ -69,15 +69,15 @@ export class PodNotes {
 }
 
 /** A busy pod also gets a deletion cost, so that Kubernetes removes idle pods first, for example in a rollout. */
-function annotationsOf(note: EvictionNote, cost: number): AnnotationPatch {
-  if (note === 'Busy') return { [safeToEvictAnnotation]: 'false', [deletionCostAnnotation]: String(Math.max(1, cost)) };
+function annotationsOf(state: EvictionState, cost: number): AnnotationPatch {
+  if (state === 'Busy') return { [safeToEvictAnnotation]: 'false', [deletionCostAnnotation]: String(Math.max(1, cost)) };
   return { [safeToEvictAnnotation]: 'true', ...(cost > 0 ? { [deletionCostAnnotation]: null } : {}) };
 }
 
 /**
  * Reads the state from a pod's annotations. A pod that an older operator marked as busy lacks the one for Karpenter.
  */
-function notedOf({ object }: WorkerPod, tellsKarpenter: boolean): EvictionNote | undefined {
+function annotatedStateOf({ object }: WorkerPod, tellsKarpenter: boolean): EvictionState | undefined {
   const { [safeToEvictAnnotation]: said, [doNotDisruptAnnotation]: kept } = object.metadata.annotations ?? {};
   if (said === 'true') return 'Idle';
   return said === undefined || (tellsKarpenter && kept === undefined) ? undefined : 'Busy';

@@ -20,7 +20,7 @@ const listedSoonMs = 250;
 
 export interface AheadDeps {
   readonly forecasts: Pick<Forecasts, 'of'>;
-  readonly heldPods: Pick<HeldPods, 'note'>;
+  readonly heldPods: Pick<HeldPods, 'setHolds'>;
   readonly telemetry?: Telemetry | undefined;
 }
 
@@ -89,7 +89,7 @@ export class PoolAhead {
     const { queues, outlook, currentReplicas: replicas } = seen;
     const limitMs = startAheadMsOf(pool);
     const { expected, ending } = limitMs > 0 && queues.ok ? this.#deps.forecasts.of(queues.value) : noForecast;
-    const { tasks, cameAtMs: workCameAtMs } = this.#noteWork(seen, nowMs);
+    const { tasks, cameAtMs: workCameAtMs } = this.#recordWork(seen, nowMs);
     const { rooms = new Map(), areRunsKnown: isComplete = true } = outlook ?? {};
     const present = { tasks, slots: wanted * pool.spec.concurrency, ending, taskMs, rooms };
     const size =
@@ -98,7 +98,7 @@ export class PoolAhead {
         : { tasksPerPod: 1, maxReplicas: 0 };
     const observation = { expected, isComplete, present, wanted, replicas, workCameAtMs };
     const plan = planAhead({ limitMs, startMs, ...size }, observation, known, nowMs);
-    this.#deps.heldPods.note(keyOf(pool), heldStepsOf(plan.guesses, expected));
+    this.#deps.heldPods.setHolds(keyOf(pool), heldStepsOf(plan.guesses, expected));
     return plan;
   }
 
@@ -106,7 +106,7 @@ export class PoolAhead {
    * Records when work last arrived. A short task may start and finish between two readings, but the count of taken
    * messages still shows it.
    */
-  #noteWork({ demand, outlook }: PoolObservation, nowMs: number) {
+  #recordWork({ demand, outlook }: PoolObservation, nowMs: number) {
     const [tasks, taken] = [demand === undefined ? 0 : sumDemand(demand), outlook?.takenEver ?? Infinity];
     const hasCome = tasks > this.#work.tasks || (taken > this.#work.taken && taken < Infinity);
     this.#work = { tasks, taken, cameAtMs: hasCome ? nowMs : this.#work.cameAtMs };

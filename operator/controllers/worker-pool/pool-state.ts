@@ -9,7 +9,7 @@ import { DeploymentApplier } from './deployment-applier.ts';
 import { DeviceMeter } from './device-meter.ts';
 import { LastingIdleness } from './lasting-idleness.ts';
 import type { PodAnnotator } from './pod-annotator.ts';
-import { PodNotes } from './pod-notes.ts';
+import { EvictionAnnotations } from './pod-notes.ts';
 import { PodStarts } from './pod-starts.ts';
 import { PoolAhead, type AheadDeps } from './pool-ahead.ts';
 import type { Decisions } from './scaling-decision.ts';
@@ -24,7 +24,7 @@ export interface PoolState {
   readonly uid: string;
   readonly applier: DeploymentApplier;
   readonly writer: StatusWriter<WorkerPool>;
-  readonly notes: PodNotes;
+  readonly evictionAnnotations: EvictionAnnotations;
   readonly refresh: SecretRefresh;
   readonly online: OnlineWorkers;
   readonly futureTimes: FutureTimes;
@@ -52,7 +52,7 @@ export function newPoolState(uid: string, deps: ControllerDeps & AheadDeps, anno
       quietMs: statusQuietMs,
       timers,
     }),
-    notes: new PodNotes(annotator, log),
+    evictionAnnotations: new EvictionAnnotations(annotator, log),
     refresh: new SecretRefresh(annotator),
     online: new OnlineWorkers(),
     futureTimes: new FutureTimes(),

@@ -37,7 +37,7 @@ export class ScalingMemory {
   /**
    * Call it after the apply. `requested` is the Deployment's new replica count, or undefined if the apply was rejected.
    */
-  noteApplied({ history }: ScalingVerdict, asked: number | undefined): void {
+  recordApplied({ history }: ScalingVerdict, asked: number | undefined): void {
     this.#history = history;
     if (asked !== undefined) this.#asked = asked;
   }

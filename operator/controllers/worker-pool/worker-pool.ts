@@ -84,7 +84,7 @@ export class WorkerPoolController implements Controller {
     const decisions = buildDecisions(state.decisions ?? pool.status, pass, nowMs);
     state.decisions = decisions;
     const fitness = judgeStuck(readyFactsOf(pool, pass), nowMs);
-    this.#deps.stuckPools.note(pool, fitness);
+    this.#deps.stuckPools.record(pool, fitness);
     // After a resize, status waits for the next reconcile. When many pools grow at once, the last one's pods then do
     // not wait for the first one's status.
     if (isResized(pass) && pass.problem === undefined) {
@@ -93,14 +93,14 @@ export class WorkerPoolController implements Controller {
     }
     const seen = { pods: this.#deps.reflectors.pods.group(key), ...defined({ leases: pass.seen.leases }) };
     const deviceTime = state.devices.look(pool, seen, nowMs);
-    const noteAtMs = await state.notes.note(pool, pass.seen.workers, nowMs);
+    const annotateAtMs = await state.evictionAnnotations.sync(pool, pass.seen.workers, nowMs);
     const later = await state.writer.write(pool, buildPoolStatus(pool, pass, { decisions, deviceTime, nowMs }));
     return earliest([
       later?.requeueAfterMs,
       ...waitsOf(pass, nowMs),
       workShares.size > 0 ? unsortedMs : undefined,
       untilMs(fitness.lookAgainAtMs, nowMs),
-      untilMs(noteAtMs, nowMs),
+      untilMs(annotateAtMs, nowMs),
       untilMs(state.refresh.waitsUntilMs(nowMs), nowMs),
       untilMs(state.devices.lookAgainAtMs(), nowMs),
       untilMs(state.idleness.lookAgainAtMs(nowMs), nowMs),
@@ -124,7 +124,7 @@ export class WorkerPoolController implements Controller {
     const wanted = refused === undefined ? startable(verdict.replicas, seen) : 0;
     const { replicas, resting, waitsFor } = await this.#scaleIn.prepare(seen, wanted, spec);
     const applied = await this.#apply(pool, state, seen, replicas);
-    state.scaling.noteApplied(verdict, applied.ok ? (applied.value.spec?.replicas ?? replicas) : undefined);
+    state.scaling.recordApplied(verdict, applied.ok ? (applied.value.spec?.replicas ?? replicas) : undefined);
     const problem = refused ?? problemOf(seen, applied);
     const deployment = applied.ok ? applied.value : seen.deployment;
     return {
@@ -206,7 +206,7 @@ export class WorkerPoolController implements Controller {
     this.#deps.stuckPools.forget(key);
     this.#deps.taskTimes.forget(key);
     this.#deps.lastTasks.forget(key);
-    this.#deps.heldPods.note(key, []);
+    this.#deps.heldPods.setHolds(key, []);
   }
 }
 

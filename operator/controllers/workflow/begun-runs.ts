@@ -38,7 +38,7 @@ export class BegunRuns {
     this.#deps = deps;
   }
 
-  note(key: string, begun: Begun): void {
+  track(key: string, begun: Begun): void {
     this.#begun.set(key, begun);
     this.#deps.engines.forgetRun(begun.run.uid);
   }

@@ -1,6 +1,6 @@
 // A controller that annotates each Workflow that has run. A restore from a backup drops status but keeps annotations,
 // so this keeps a restored Workflow from running again.
-import { ranAnnotation, ranNoteDueAtMs, ranNoteOf } from '#core/resources/restored-workflow.ts';
+import { ranAnnotation, ranMarkerDueAtMs, ranMarkerOf } from '#core/resources/restored-workflow.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { annotateObject } from '#io/kube/annotate.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -9,15 +9,15 @@ import type { Requeue } from '../../control/controller.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 
 /** Creates the controller and the subscription that triggers it. */
-export function createRanNoteController(deps: ControllerDeps): ControllerSetup {
+export function createRanAnnotationController(deps: ControllerDeps): ControllerSetup {
   const { workflows } = deps.reflectors;
   let unsubscribe = (): void => undefined;
   return {
-    controller: { name: 'ran-note', reconcile: (key) => note(workflows.get(key), deps) },
+    controller: { name: 'ran-note', reconcile: (key) => annotate(workflows.get(key), deps) },
     concurrency: 1,
     wire: (running) => {
       unsubscribe = workflows.subscribe(({ key, object }) => {
-        if (lacksNote(object)) running.enqueue(key);
+        if (needsAnnotation(object)) running.enqueue(key);
       });
     },
     close: () => {
@@ -28,19 +28,19 @@ export function createRanNoteController(deps: ControllerDeps): ControllerSetup {
 }
 
 /** A Workflow without a home has run nothing. */
-function lacksNote(workflow: Workflow | undefined): workflow is Workflow {
+function needsAnnotation(workflow: Workflow | undefined): workflow is Workflow {
   if (workflow?.status?.home === undefined) return false;
-  return workflow.metadata.annotations?.[ranAnnotation] !== ranNoteOf(workflow);
+  return workflow.metadata.annotations?.[ranAnnotation] !== ranMarkerOf(workflow);
 }
 
-async function note(workflow: Workflow | undefined, deps: ControllerDeps): Promise<Requeue | undefined> {
-  if (!lacksNote(workflow)) return undefined;
+async function annotate(workflow: Workflow | undefined, deps: ControllerDeps): Promise<Requeue | undefined> {
+  if (!needsAnnotation(workflow)) return undefined;
   const { client, reflectors, log, nowMs } = deps;
-  const leftMs = ranNoteDueAtMs(workflow) - nowMs();
+  const leftMs = ranMarkerDueAtMs(workflow) - nowMs();
   if (leftMs > 0) return { requeueAfterMs: leftMs };
   try {
-    const noted = await annotateObject(client, resources.workflows, workflow, { [ranAnnotation]: ranNoteOf(workflow) });
-    if (noted !== undefined) reflectors.workflows.adopt(noted);
+    const annotated = await annotateObject(client, resources.workflows, workflow, { [ranAnnotation]: ranMarkerOf(workflow) });
+    if (annotated !== undefined) reflectors.workflows.adopt(annotated);
   } catch (error) {
     if (!isKubeError(error) || error.retryable) throw error;
     log.warn({ workflow: workflow.metadata.name, err: error }, 'could not note that a Workflow has run');

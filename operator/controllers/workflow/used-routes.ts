@@ -29,8 +29,8 @@ export class UsedRoutes implements Routes {
 
   find(asked: Parameters<Routes['find']>[0]): ReturnType<Routes['find']> {
     const before = this.#size;
-    this.#note(this.#tasks, asked.task);
-    this.#note(this.#taskQueues, asked.queue ?? asked.defaultQueue);
+    this.#track(this.#tasks, asked.task);
+    this.#track(this.#taskQueues, asked.queue ?? asked.defaultQueue);
     if (this.#routes === undefined || (this.#isPartial && (this.#size > before || before >= mostNames))) {
       const { taskQueues, workerPools } = this.#reflectors;
       this.#routes = new NamespaceRoutes(taskQueues.group(this.#namespace), workerPools.group(this.#namespace));
@@ -39,8 +39,8 @@ export class UsedRoutes implements Routes {
     const found = this.#routes.find(asked);
     if (!('queue' in found)) return found;
     const isNew = !this.#taskQueues.has(found.queue.name);
-    this.#note(this.#taskQueues, found.queue.name);
-    this.#note(this.#wireNames, found.queue.queueName);
+    this.#track(this.#taskQueues, found.queue.name);
+    this.#track(this.#wireNames, found.queue.queueName);
     if (!isNew || !this.#isPartial) return found;
     // The table may lack a change of this queue's pools.
     this.#routes = undefined;
@@ -48,7 +48,7 @@ export class UsedRoutes implements Routes {
   }
 
   /** Takes the old and the new version of a changed TaskQueue. Returns whether the change affects any run. */
-  noteQueue(versions: readonly TaskQueue[]): boolean {
+  onQueueChange(versions: readonly TaskQueue[]): boolean {
     const isRouted = (route: string): boolean =>
       isGlob(route) ? [...this.#tasks].some((task) => matchesGlob(route, task)) : this.#tasks.has(route);
     return this.#changed(
@@ -57,7 +57,7 @@ export class UsedRoutes implements Routes {
   }
 
   /** Like `noteQueue`, for a WorkerPool. */
-  notePool(versions: readonly WorkerPool[]): boolean {
+  onPoolChange(versions: readonly WorkerPool[]): boolean {
     const isUsed = (name: string): boolean =>
       this.#isUsed(name, this.#reflectors.taskQueues.get(`${this.#namespace}/${name}`));
     return this.#changed(versions.some(({ spec }) => spec.queues.some(isUsed)));
@@ -67,7 +67,7 @@ export class UsedRoutes implements Routes {
     return this.#tasks.size + this.#taskQueues.size + this.#wireNames.size;
   }
 
-  #note(names: Set<string>, name: string | undefined): void {
+  #track(names: Set<string>, name: string | undefined): void {
     if (name !== undefined && this.#size < mostNames) names.add(name);
   }
 

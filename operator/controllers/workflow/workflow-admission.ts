@@ -54,7 +54,7 @@ export class WorkflowAdmission {
   }
 
   /** Call it for each change of a Workflow. A new leader thereby counts the running Workflows before it starts any. */
-  note(key: string): void {
+  onWorkflowChange(key: string): void {
     this.#weigh(key);
     this.#admit();
   }
@@ -86,7 +86,7 @@ export class WorkflowAdmission {
   release(key: string): void {
     if (!this.#runs.isAdmitted(key)) return;
     this.#runs.release(key);
-    this.note(key);
+    this.onWorkflowChange(key);
   }
 
   #admit(awake?: string): void {

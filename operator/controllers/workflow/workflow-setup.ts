@@ -33,7 +33,7 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
   });
   const admission = new WorkflowAdmission(deps, enqueue);
   const changed = (key: string): void => {
-    admission.note(key);
+    admission.onWorkflowChange(key);
     enqueue(key);
   };
   const controller = new WorkflowController({
@@ -148,8 +148,8 @@ function onSpecChange(
       if (used !== undefined && concerns(used, versions)) changed(namespace);
     };
   return [
-    reflectors.taskQueues.subscribe(listener((used, versions) => used.noteQueue(versions))),
-    reflectors.workerPools.subscribe(listener((used, versions) => used.notePool(versions))),
+    reflectors.taskQueues.subscribe(listener((used, versions) => used.onQueueChange(versions))),
+    reflectors.workerPools.subscribe(listener((used, versions) => used.onPoolChange(versions))),
   ];
 }
 

@@ -146,13 +146,13 @@ export class WorkflowController implements Controller {
     const { home, lost } = workflow.status ?? {};
     const wasDriven = this.#deps.engines.rememberedRun(runUidOf(workflow))?.wasReleased === true;
     const isInDoubt = !wasDriven && home?.runId !== connection.resultsRunId;
-    this.#begun.note(key, { run: driver.run.key, home: connection.ref, lost, isInDoubt });
+    this.#begun.track(key, { run: driver.run.key, home: connection.ref, lost, isInDoubt });
     const { settings, view } = driver.run;
     if (settings.cancel && view.state.cancelled === '') this.#events.recordCancel(workflow, view.evaluation);
     // Only a run without a home gets one, since a home never changes. If another server replaces it, the data in Redis
     // shows that, not the connection's name.
     const newHome = home === undefined ? connection : undefined;
-    const wasWritten = await this.#noteRound(key, workflow, driver, newHome);
+    const wasWritten = await this.#recordRound(key, workflow, driver, newHome);
     return wasWritten ? undefined : this.#show(key, workflow, driver);
   }
 
@@ -164,7 +164,7 @@ export class WorkflowController implements Controller {
     const uid = runUidOf(workflow);
     const { plan, digest } = at.planned;
     const order = {
-      ...{ uid, plan, digest, notesRounds: true },
+      ...{ uid, plan, digest, recordsRoundsInStatus: true },
       router: routerFor(workflow, at.planned, at.connection, this.#deps),
       settings: settingsOf(workflow),
       shown: shownRun(workflow),
@@ -185,7 +185,7 @@ export class WorkflowController implements Controller {
     // Status never shows changes that Redis has not confirmed, because Redis rejects them if this operator is no longer
     // the leader.
     if (driver.run.isAhead) return { requeueAfterMs: acknowledgedMs };
-    if (await this.#noteRound(key, workflow, driver)) return undefined;
+    if (await this.#recordRound(key, workflow, driver)) return undefined;
     const slots = driver.run.view.state.slots.length / slotBytes;
     const { writer } = this.#deps;
     const restMs = Math.max(writer.restMs(runUidOf(workflow), slots), writer.crowdedRestMs(workflow));
@@ -201,7 +201,7 @@ export class WorkflowController implements Controller {
     const { again, written } = await writer.writeIfDue(workflow, status, complete, facts);
     if (!written) return again;
     this.#events.recordChange(workflow, status);
-    driver.noted(status.rev);
+    driver.recordStatusRev(status.rev);
     return again;
   }
 
@@ -216,10 +216,10 @@ export class WorkflowController implements Controller {
    * Writes the home, run id and round to status before the first message of a round is sent, then lets the round start.
    * This costs one write for each round. Returns whether status was written.
    */
-  async #noteRound(key: string, workflow: Workflow, driver: RunDriver, home?: OpenConnection): Promise<boolean> {
+  async #recordRound(key: string, workflow: Workflow, driver: RunDriver, home?: OpenConnection): Promise<boolean> {
     const { round } = driver.run.identity;
-    const isNoted = isRoundNoted(workflow, round) && !this.#begun.needsWrite(key, driver);
-    const next = isNoted ? undefined : this.#statusOf(key, workflow, driver);
+    const isRecorded = isRoundRecorded(workflow, round) && !this.#begun.needsWrite(key, driver);
+    const next = isRecorded ? undefined : this.#statusOf(key, workflow, driver);
     // A round that has already ended sends nothing. Its status is written in the normal way, once its result can be
     // read.
     const isWritten = next !== undefined && (home !== undefined || next.finishedAt === undefined);
@@ -229,7 +229,7 @@ export class WorkflowController implements Controller {
       this.#events.recordChange(workflow, next);
     }
     driver.release(round);
-    driver.noted(isWritten ? next.rev : undefined);
+    driver.recordStatusRev(isWritten ? next.rev : undefined);
     return isWritten;
   }
 
@@ -247,7 +247,7 @@ function hasEnded(driver: RunDriver): boolean {
   return driver.stopped !== undefined || (driver.isConcluded && !driver.run.mayTryAgain);
 }
 
-function isRoundNoted({ status }: Workflow, round: number): boolean {
+function isRoundRecorded({ status }: Workflow, round: number): boolean {
   // A higher round was written by an operator with newer state. Two operators that both believe they lead must not undo
   // each other's writes.
   return status?.home !== undefined && (status.round ?? -1) >= round;

@@ -19,7 +19,7 @@ import { strayQueues, type StrayQueue } from './stray-queues.ts';
 export type EndDrop = (drop: Drop, queue: OpenQueue, taskQueue: TaskQueue) => Promise<void>;
 
 const MOST_OF_PAGE = 5_000;
-const MOST_NOTES = 5;
+const MAX_STRAY_WARNINGS = 5;
 /**
  * A page ends after this time, even if it is empty. That lets clients show progress, and ends a search when they give
  * up.
@@ -43,7 +43,7 @@ export async function pageOfWaiting(door: QueueDoor, selection: Selection, end?:
   const namesQueue = [...selection.labels, ...selection.fields].some(({ key }) => key === 'queue');
   // Stray queues are skipped when tasks are dropped, and when the request names an existing TaskQueue.
   if (end === undefined && !page.hasEnded && namesQueue === (chosen.length === 0))
-    await page.addStrays(await strayQueues(door, all, page.notes), choice.value.isSearch || namesQueue);
+    await page.addStrays(await strayQueues(door, all, page.strayWarnings), choice.value.isSearch || namesQueue);
   return page.finish();
 }
 
@@ -71,7 +71,7 @@ class WaitingPage {
    * Warnings about stray queues. Unlike `gaps` they do not fail a search, or a Redis with too many keys would fail
    * every search.
    */
-  readonly notes: string[] = [];
+  readonly strayWarnings: string[] = [];
   readonly #order: PageOrder;
   readonly #items: QueuedTask[] = [];
   #endsAtMs: number | undefined;
@@ -107,7 +107,7 @@ class WaitingPage {
     this.#endsAtMs = Math.max(this.#endsAtMs ?? 0, performance.now() + PAGE_MS);
     for (const queue of left.sort((one, other) => (keyOfStray(one) < keyOfStray(other) ? -1 : 1))) {
       if (areAsked) await this.#readStray(queue);
-      else this.notes.push(whyStray(queue.name, queue.stray, queue.namespace).sentence);
+      else this.strayWarnings.push(whyStray(queue.name, queue.stray, queue.namespace).sentence);
       if (this.hasEnded) return;
     }
   }
@@ -123,7 +123,7 @@ class WaitingPage {
       if (!(error instanceof BrokerUnavailable)) throw error;
       this.gaps.push(`queue ${name}: ${error.message}`);
     }
-    if (this.#items.length > before) this.notes.push(whyStray(name, stray, namespace).sentence);
+    if (this.#items.length > before) this.strayWarnings.push(whyStray(name, stray, namespace).sentence);
   }
 
   async #read(source: Source): Promise<WaitingSearch> {
@@ -142,7 +142,7 @@ class WaitingPage {
     const { choice, limit, after = { hasFound: false, gap: undefined } } = this.#order;
     const [items, last] = [this.#items, this.#last];
     const lacks = [...this.gaps, ...(this.#stayed === 0 ? [] : [stayedText(this.#stayed)])];
-    const warnings = [...lacks, ...this.notes.slice(0, MOST_NOTES)];
+    const warnings = [...lacks, ...this.strayWarnings.slice(0, MAX_STRAY_WARNINGS)];
     const [hasFound, gap] = [items.length > 0 || after.hasFound, after.gap ?? lacks[0]];
     if (last !== undefined) {
       const next = tokenText({ queue: last.key, place: last.search.place, shown: last.shown, hasFound, gap });

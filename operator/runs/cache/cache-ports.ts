@@ -15,7 +15,7 @@ export interface CachingRun {
   readonly settings: RunSettings;
   readonly releasedRound: number;
   readonly rev: number;
-  readonly notedRev: number;
+  readonly statusRev: number;
   readonly isAhead: boolean;
   readonly supplies: { need(needs: readonly LeftTexts[]): void };
   routeOf(slot: number): Route | undefined;

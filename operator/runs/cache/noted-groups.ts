@@ -8,7 +8,7 @@ import type { CachingRun } from './cache-ports.ts';
  * map would begin again with other groups, and mistake the results of the earlier messages for those of other items. So
  * members are published only once the status has a revision that would reveal the loss.
  */
-export class NotedGroups {
+export class GroupedMapGate {
   /** The revision that the members held back in this pass wait for. */
   awaitedRev: number | undefined;
   readonly #run: CachingRun;
@@ -21,12 +21,12 @@ export class NotedGroups {
 
   /** Whether the member in this slot may be published. */
   allows(at: number): boolean {
-    const { view, rev, isAhead, notedRev } = this.#run;
+    const { view, rev, isAhead, statusRev } = this.#run;
     const map = holderOf(view.state.maps, at) ?? -1;
     const begunAt = this.#revs.get(map) ?? (isAhead ? rev + 1 : rev);
     this.#revs.set(map, begunAt);
-    if (begunAt > notedRev) this.awaitedRev = Math.max(begunAt, this.awaitedRev ?? 0);
-    return begunAt <= notedRev;
+    if (begunAt > statusRev) this.awaitedRev = Math.max(begunAt, this.awaitedRev ?? 0);
+    return begunAt <= statusRev;
   }
 
   clear(): void {

@@ -20,7 +20,7 @@ import { findHits, storeHits, type Hit } from './find-hits.ts';
 import { goneValuesIn } from './gone-values.ts';
 import { ItemSorter } from './item-sorter.ts';
 import { entriesOf, keepEntries } from './new-entries.ts';
-import { NotedGroups } from './noted-groups.ts';
+import { GroupedMapGate } from './noted-groups.ts';
 import type { Caller } from './shared-calls.ts';
 
 /** A cached call in flight. */
@@ -40,7 +40,7 @@ export class RunCache implements CacheFacts {
   readonly #caller: Caller;
   readonly #due: DueCalls;
   readonly #sorter: ItemSorter;
-  readonly #noted: NotedGroups;
+  readonly #groupedMapGate: GroupedMapGate;
   /** By slot. */
   readonly #sent = new Map<number, SentCall>();
   #hits: readonly Hit[] = [];
@@ -62,7 +62,7 @@ export class RunCache implements CacheFacts {
     };
     this.#due = new DueCalls(this.#caller, ports.sharedCalls);
     this.#sorter = new ItemSorter(run, ports);
-    this.#noted = new NotedGroups(run);
+    this.#groupedMapGate = new GroupedMapGate(run);
     ports.sharedCalls.setUnread(this.#caller, this.#unknownInFlight().length > 0);
   }
 
@@ -76,7 +76,7 @@ export class RunCache implements CacheFacts {
 
   /** The revision that the status must have before further tasks are published. */
   get awaitedRev(): number | undefined {
-    return this.#noted.awaitedRev;
+    return this.#groupedMapGate.awaitedRev;
   }
 
   /**
@@ -87,7 +87,7 @@ export class RunCache implements CacheFacts {
     this.#isSurveyed = false;
     this.#due.keepOnly([]);
     this.#sorter.clear();
-    this.#noted.clear();
+    this.#groupedMapGate.clear();
   }
 
   /** Releases the run's calls, so that the runs that wait for them can continue. */
@@ -160,7 +160,7 @@ export class RunCache implements CacheFacts {
     const { plan, state, evaluation } = view;
     this.waitsFor.clear();
     this.#isEarly = false;
-    this.#noted.awaitedRev = undefined;
+    this.#groupedMapGate.awaitedRev = undefined;
     this.#hasMore ||= this.#sorter.hasMore;
     // Nothing is due while a hit must run again, because its successors would get the lost value again.
     const listed = isPaused(this.#run) || this.#runAgain.size > 0 ? [] : evaluation.due;
@@ -236,7 +236,7 @@ export class RunCache implements CacheFacts {
     }
     if (call.key === undefined || this.#run.settings.noCache === true) return true;
     if (this.#due.isMiss(at))
-      return (call.items === undefined || this.#noted.allows(at)) && this.#isFirst(call, chosen);
+      return (call.items === undefined || this.#groupedMapGate.allows(at)) && this.#isFirst(call, chosen);
     this.#hasMore = true;
     return false;
   }

@@ -40,7 +40,7 @@ export interface RunDriverOptions {
    * Whether the messages of a later round wait for `release`, because the status must name that round first. Default:
    * false.
    */
-  readonly notesRounds?: boolean | undefined;
+  readonly recordsRoundsInStatus?: boolean | undefined;
 }
 
 /** Drives one run for as long as there is something to do. */
@@ -71,7 +71,7 @@ export class RunDriver {
     this.#alarm = new RunAlarm(this, options.ports);
     this.#sender = new OutboxSender(this, options.ports);
     this.#pace = new TurnPace(options.ports);
-    if (options.notesRounds === true) this.run.notedRev = -1;
+    if (options.recordsRoundsInStatus === true) this.run.statusRev = -1;
     this.run.supplies.work.onRoom = () => {
       this.schedule();
       return this.#scheduled;
@@ -138,7 +138,7 @@ export class RunDriver {
    * publish.
    */
   release(round?: number): void {
-    const latest = this.#options.notesRounds === true ? (round ?? this.run.identity.round) : Infinity;
+    const latest = this.#options.recordsRoundsInStatus === true ? (round ?? this.run.identity.round) : Infinity;
     if (this.#released && this.run.releasedRound >= latest) return;
     this.#released = true;
     this.run.releasedRound = latest;
@@ -148,14 +148,14 @@ export class RunDriver {
   /** Whether messages wait until the status has the current revision (see `operator/runs/cache/noted-groups.ts`). */
   get awaitsStatus(): boolean {
     const awaited = this.run.cache?.awaitedRev;
-    return awaited !== undefined && awaited > this.run.notedRev && !this.#isOver;
+    return awaited !== undefined && awaited > this.run.statusRev && !this.#isOver;
   }
 
   /** Records which revision the Workflow's status has. */
-  noted(rev: number | undefined = -1): void {
-    if (rev <= this.run.notedRev) return;
+  recordStatusRev(rev: number | undefined = -1): void {
+    if (rev <= this.run.statusRev) return;
     const wasAwaited = this.awaitsStatus;
-    this.run.notedRev = rev;
+    this.run.statusRev = rev;
     if (wasAwaited) this.schedule();
   }
 

@@ -76,7 +76,7 @@ export class GivenEnds {
   }
 
   /** Call it with the records of each pass, and without any when the run was loaded from its store. */
-  note(records?: readonly Recorded[]): void {
+  onRecorded(records?: readonly Recorded[]): void {
     if (this.#isDue || this.#run.plan.sent === undefined) return;
     const isOpen = ({ slot }: Recorded): boolean =>
       hasEnded(slot.state) && (!isUsualEnd(slot) || this.#appStore.isMissedBySome);

@@ -1,22 +1,22 @@
 // Applies the attempt events that workers of pools write when a task starts or ends (`core/attempts/attempt-note.ts`)
 // to the runs. An event from the worker that holds a task takes precedence over anything inferred from queues or
 // timeouts. Other workers write no events, so their results always count.
-import { decodeNote, isNoteText, noteTimes, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { decodeAttemptEvent, isAttemptEventText, eventTimes, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId, encodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { decodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
-import { endsStep, goesOn, observeNote } from '#core/workflow/decide/observe-note.ts';
+import { endsStep, goesOn, observeAttemptEvent } from '#core/workflow/decide/observe-note.ts';
 import { isWithinGivenUp } from '#core/workflow/state/given-up.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
-import { notesOf } from '../ports/attempt-notes.ts';
+import { readAttemptEvents } from '../ports/attempt-notes.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import { RevokedMessages } from '../stopping/revoked-messages.ts';
 
 /** By then even a busy worker has reported that it runs a task which it had just begun. */
-const awaitNoteMs = 3 * noteTimes.tellBegunAfterMs;
+const beginEventTimeoutMs = 3 * eventTimes.tellBegunAfterMs;
 
 export interface HoldersWordParts {
   readonly find: (run48: string) => DrivenRun | undefined;
@@ -47,7 +47,7 @@ export class HoldersWord {
 
   /** Handles the text of a result or of an attempt event. */
   hear(id: string, text: string): void {
-    if (isNoteText(text)) this.#inBackground(this.#hearNote(id, text));
+    if (isAttemptEventText(text)) this.#inBackground(this.#onAttemptEvent(id, text));
     else if (isRevokedByAnybody(text)) this.#inBackground(this.#hearRevoked(id, text));
     else this.#parts.deliver(id, text);
   }
@@ -55,47 +55,47 @@ export class HoldersWord {
   /** Applies the events of attempts that have no result, and returns the attempts that no worker accounts for. */
   async unaccounted(silent: readonly Outstanding[]): Promise<Unaccounted> {
     if (silent.length === 0) return { silent, replaced: [] };
-    const notes = await notesOf(
+    const events = await readAttemptEvents(
       this.#ports,
       silent.map(({ id }) => id),
     );
     const ending: Promise<void>[] = [];
     const others = silent.filter(({ id, driver, slot }, index) => {
-      const [note, fields] = [notes[index], decodeTaskId(id)];
-      if (note === undefined || fields === undefined) return true;
-      if (endsStep(note)) ending.push(this.#end(fields, note));
+      const [event, fields] = [events[index], decodeTaskId(id)];
+      if (event === undefined || fields === undefined) return true;
+      if (endsStep(event)) ending.push(this.#end(fields, event));
       // A start is observed only once, because each one restarts the task's `timeLimit`.
-      else if (goesOn(note) && slotStateAt(driver.run.view.state.slots, slot) !== 'Running')
-        this.#observe(fields, note);
-      return !endsStep(note) && !goesOn(note);
+      else if (goesOn(event) && slotStateAt(driver.run.view.state.slots, slot) !== 'Running')
+        this.#observe(fields, event);
+      return !endsStep(event) && !goesOn(event);
     });
     await Promise.all(ending);
-    return { silent: others, replaced: silent.filter((_, index) => notes[index]?.attempt === 'Replaced') };
+    return { silent: others, replaced: silent.filter((_, index) => events[index]?.attempt === 'Replaced') };
   }
 
-  async #hearNote(id: string, text: string): Promise<void> {
-    const [fields, note] = [decodeTaskId(id), decodeNote(text)];
-    if (fields?.kind !== 'Record' || note === undefined || this.#parts.find(fields.run48) === undefined) return;
-    if (endsStep(note)) await this.#end(fields, note);
-    else this.#observe(fields, note);
+  async #onAttemptEvent(id: string, text: string): Promise<void> {
+    const [fields, event] = [decodeTaskId(id), decodeAttemptEvent(text)];
+    if (fields?.kind !== 'Record' || event === undefined || this.#parts.find(fields.run48) === undefined) return;
+    if (endsStep(event)) await this.#end(fields, event);
+    else this.#observe(fields, event);
   }
 
   /** A task may store a result by itself and then raise Ignore. So an event ends a step only if there is no result. */
-  async #end(fields: TaskIdFields, note: AttemptNote): Promise<void> {
+  async #end(fields: TaskIdFields, event: AttemptEvent): Promise<void> {
     const [result] = await this.#ports.results.glance([encodeTaskId({ ...fields, kind: 'Message' })]);
-    const isRevocation = note.attempt === 'Stopped' && statusOf(result?.head ?? '') === 'REVOKED';
-    if (result === undefined || isRevocation || !mayHaveEnded(result.head)) this.#observe(fields, note);
+    const isRevocation = event.attempt === 'Stopped' && statusOf(result?.head ?? '') === 'REVOKED';
+    if (result === undefined || isRevocation || !mayHaveEnded(result.head)) this.#observe(fields, event);
     else this.#parts.sweepSoon();
   }
 
-  async #hearRevoked(id: string, text: string, mayAwaitNote = true): Promise<void> {
-    const [note] = await notesOf(this.#ports, [id]);
+  async #hearRevoked(id: string, text: string, mayAwaitEvent = true): Promise<void> {
+    const [event] = await readAttemptEvents(this.#ports, [id]);
     // Nobody repeats a Replaced event, so only the grace period of a cancel limits the wait for its tasks.
-    if (this.#isBeingStopped(id) ? goesOn(note) : note?.attempt === 'Begun') return;
+    if (this.#isBeingStopped(id) ? goesOn(event) : event?.attempt === 'Begun') return;
     // Withdraw the message first: once its step has ended, no operator looks for it.
-    const search = goesOn(note) ? undefined : this.#revoked.takeBack(id, text);
+    const search = goesOn(event) ? undefined : this.#revoked.takeBack(id, text);
     const isTaken = search !== undefined && (await search).has(id);
-    if (isTaken && mayAwaitNote && !endsStep(note)) this.#hearRevokedLater(id, text);
+    if (isTaken && mayAwaitEvent && !endsStep(event)) this.#hearRevokedLater(id, text);
     else this.#parts.deliver(id, text);
   }
 
@@ -104,7 +104,7 @@ export class HoldersWord {
    * no event reports that it runs.
    */
   #hearRevokedLater(id: string, text: string): void {
-    this.#ports.clock.after(awaitNoteMs, () => {
+    this.#ports.clock.after(beginEventTimeoutMs, () => {
       const isDriven = this.#parts.find(decodeTaskId(id)?.run48 ?? '') !== undefined;
       if (isDriven) this.#inBackground(this.#hearRevoked(id, text, false));
     });
@@ -119,8 +119,8 @@ export class HoldersWord {
     );
   }
 
-  #observe(fields: TaskIdFields, note: AttemptNote): void {
-    const [driver, observation] = [this.#parts.find(fields.run48), observeNote(fields, note)];
+  #observe(fields: TaskIdFields, event: AttemptEvent): void {
+    const [driver, observation] = [this.#parts.find(fields.run48), observeAttemptEvent(fields, event)];
     if (observation !== undefined && driver?.run.identity.round === fields.round) driver.observe(observation);
   }
 

@@ -1,6 +1,6 @@
 // Finds task messages that are neither in a queue nor with a worker: their worker died before it stored a result, or
 // ended them without one, or somebody removed them. `Sweep` calls this so that a run does not wait forever.
-import { noteIdOf } from '#core/base/task-id.ts';
+import { noResultMarkerIdOf } from '#core/base/task-id.ts';
 import { CeleryMissingMessages } from './celery-missing-messages.ts';
 import { BrokerQuestions } from './broker-questions.ts';
 import type { Outstanding } from '../run/outstanding.ts';
@@ -50,19 +50,19 @@ export class MissingMessages {
     const asked = await this.#asked.among([...silent, ...ofReplacements]);
     const missing = [...watched, ...asked.filter(({ outstanding }) => !ofReplacements.has(outstanding))];
     const unjudged = silent.filter(isUnjudged);
-    const noted = await this.#noted([...missing.map(({ outstanding }) => outstanding), ...unjudged]);
+    const resultless = await this.#markedAsResultless([...missing.map(({ outstanding }) => outstanding), ...unjudged]);
     return [
       ...(await this.#replacements.lost(stalled, asked)),
-      ...missing.map((each) => (noted.has(each.outstanding) ? { ...each, fate: 'NoResult' as const } : each)),
-      ...unjudged.filter((each) => noted.has(each)).map((outstanding) => ({ outstanding, fate: 'NoResult' as const })),
+      ...missing.map((each) => (resultless.has(each.outstanding) ? { ...each, fate: 'NoResult' as const } : each)),
+      ...unjudged.filter((each) => resultless.has(each)).map((outstanding) => ({ outstanding, fate: 'NoResult' as const })),
     ];
   }
 
   /** The messages that one of Arpeggio's workers has marked as leaving no result. */
-  async #noted(silent: readonly Outstanding[]): Promise<ReadonlySet<Outstanding>> {
+  async #markedAsResultless(silent: readonly Outstanding[]): Promise<ReadonlySet<Outstanding>> {
     if (silent.length === 0) return new Set();
-    const notes = await this.#ports.results.glance(silent.map(({ id }) => noteIdOf(id) ?? id));
-    return new Set(silent.filter((_, index) => notes[index] !== undefined));
+    const markers = await this.#ports.results.glance(silent.map(({ id }) => noResultMarkerIdOf(id) ?? id));
+    return new Set(silent.filter((_, index) => markers[index] !== undefined));
   }
 
   async #watched(silent: readonly Outstanding[]): Promise<readonly MissingMessage[]> {

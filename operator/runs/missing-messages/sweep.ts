@@ -134,7 +134,7 @@ export class Sweep {
     const { silent, retried } = await this.#look(batch);
     const unaccounted = await this.#holders.unaccounted(silent);
     // The stored state is also RETRY while the task runs again, but then its worker reports that.
-    for (const each of unaccounted.silent) if (retried.has(each)) noteRetry(each);
+    for (const each of unaccounted.silent) if (retried.has(each)) reportRetry(each);
     return unaccounted;
   }
 
@@ -198,7 +198,7 @@ export class Sweep {
  * Reports a retry whose notification was missed. The task would otherwise count as queued or running, and against the
  * backpressure limit, for its whole countdown.
  */
-function noteRetry({ driver, step, member, attempt, id, slot }: Outstanding): void {
+function reportRetry({ driver, step, member, attempt, id, slot }: Outstanding): void {
   const { identity, view } = driver.run;
   const state = slotStateAt(view.state.slots, slot);
   if ((state === 'Published' || state === 'Running') && taskIdOf(identity, { step, member, attempt }) === id)

@@ -1,4 +1,4 @@
-import { decodeNote, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { decodeAttemptEvent, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import { recordIdOf } from '#core/base/task-id.ts';
 import type { RunPorts } from './run-ports.ts';
 
@@ -6,9 +6,9 @@ import type { RunPorts } from './run-ports.ts';
  * Reads the latest attempt event (a worker's report that a task began or ended) for each of these task ids, in the same
  * order. Throws what the result store throws.
  */
-export async function notesOf(
+export async function readAttemptEvents(
   { results }: Pick<RunPorts, 'results'>,
   ids: readonly string[],
-): Promise<readonly (AttemptNote | undefined)[]> {
-  return ids.length === 0 ? [] : (await results.read(ids.map((id) => recordIdOf(id) ?? id))).map(decodeNote);
+): Promise<readonly (AttemptEvent | undefined)[]> {
+  return ids.length === 0 ? [] : (await results.read(ids.map((id) => recordIdOf(id) ?? id))).map(decodeAttemptEvent);
 }

@@ -20,7 +20,7 @@ export class LatestBySlot<T> {
     return this.#told;
   }
 
-  note(slot: number, told: T): void {
+  set(slot: number, told: T): void {
     this.#told.set(slot, told);
     if (slot < this.#planned) return;
     this.#members.delete(slot);

@@ -46,7 +46,7 @@ export class LiveRun {
   /** The latest round whose messages may be published. The status does not name later rounds yet. */
   releasedRound = Infinity;
   /** The revision that the Workflow's status has. */
-  notedRev = Infinity;
+  statusRev = Infinity;
   readonly #routes: RunRoutes;
   /** What running tasks reported about themselves. */
   readonly told: TaskReports;
@@ -165,7 +165,7 @@ export class LiveRun {
     }
     this.#memory.adopt(stored);
     this.#ports.givenIds.takeRecorded(this);
-    this.givenEnds.note();
+    this.givenEnds.onRecorded();
     this.cache?.doubt();
     this.#mayBeStale = false;
     this.#countInFlight();
@@ -224,7 +224,7 @@ export class LiveRun {
 
   /** `withHits` is `seen` plus the cache hits. The hits are looked up again if the write fails. */
   async #decide(fence: number, seen: readonly Observation[], size: TurnSize, news: typeof seen): Promise<Turn> {
-    this.told.note(seen, this.#memory.state);
+    this.told.recordAll(seen, this.#memory.state);
     const routes = this.#routes.ofTurn();
     const decidedAtTicks = this.nowTicks;
     const decision = this.#memory.decide(news, this.key.run48, routes.retryOf, this.#groupsOf);
@@ -248,7 +248,7 @@ export class LiveRun {
       await storeFailures(planned.prerequisites, this.#ports);
       if (planned.givenIds.length > 0) await this.#ports.results.forget(planned.givenIds, { onlyEnded: true });
       turn = await this.#write({ fence, rev: this.rev, ...changes }, seen);
-      this.givenEnds.note(changes.records);
+      this.givenEnds.onRecorded(changes.records);
       const { before } = decision;
       if (isDone(turn)) this.reported.report(this, { before, decidedAtTicks, ...changes, ...planned }, routeOf);
     }

@@ -109,18 +109,18 @@ export function publicationsOf(
     const built: Built | 'Later' =
       isFull || !mayLeave(outbox, attempt) ? 'Later' : publicationOf(context, attempt, length);
     if (typeof built === 'object' && 'publish' in built) {
-      notePublished(made, built);
+      addPublished(made, built);
       length += lengthOf(built.publish);
       continue;
     }
     made.unpublished.add(attempt);
-    if (typeof built === 'object') noteLack(made, attempt, built);
+    if (typeof built === 'object') addUnpublished(made, attempt, built);
     isFull ||= built === 'Full' || made.fetch.size >= mostFetched;
   }
   return made;
 }
 
-function notePublished(
+function addPublished(
   made: { readonly publishes: Publish[]; readonly prerequisites: StoredFailure[]; readonly givenIds: string[] },
   { publish, prerequisite, givenId }: Published,
 ): void {
@@ -135,7 +135,7 @@ interface Lacking {
   readonly fetch: Map<DueAttempt, LeftTexts>;
 }
 
-function noteLack({ records, runAgain, fetch }: Lacking, attempt: DueAttempt, lack: Failed | Lack): void {
+function addUnpublished({ records, runAgain, fetch }: Lacking, attempt: DueAttempt, lack: Failed | Lack): void {
   if ('runAgain' in lack) runAgain.add(lack.runAgain);
   else if ('fetch' in lack) fetch.set(attempt, lack.fetch);
   else records.push(lack);

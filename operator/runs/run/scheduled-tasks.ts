@@ -19,7 +19,7 @@ export class ScheduledTasks {
   readonly #known = new Map<Driven, { readonly rev: number; readonly counts: Counts }>();
   readonly #sums = new Map<string, number>();
 
-  noteChange(driven: Driven): void {
+  markChanged(driven: Driven): void {
     this.#changed.add(driven);
   }
 

@@ -36,16 +36,16 @@ export class TaskReports {
   }
 
   /** Records observations. Those about an attempt that is no longer the newest are ignored. */
-  note(seen: readonly Observation[], { slots, maps }: Pick<RunState, 'slots' | 'maps'>): void {
+  recordAll(seen: readonly Observation[], { slots, maps }: Pick<RunState, 'slots' | 'maps'>): void {
     for (const each of seen) {
       const at = taskSlotOf(this.#plan, maps, each);
       if (at === undefined) continue;
       const { attempt } = readSlot(slots, at);
       if (each.attempt !== attempt) continue;
       if (each.worker !== undefined && !this.#isNamedForCache(each))
-        this.#workers.note(at, { attempt, worker: each.worker });
-      if (each.seen === 'Reported') this.#reports.note(at, { ...each.report, attempt });
-      if ('failure' in each) this.#lastErrors.note(at, { attempt, failure: briefFailure(each.failure) });
+        this.#workers.set(at, { attempt, worker: each.worker });
+      if (each.seen === 'Reported') this.#reports.set(at, { ...each.report, attempt });
+      if ('failure' in each) this.#lastErrors.set(at, { attempt, failure: briefFailure(each.failure) });
     }
   }
 

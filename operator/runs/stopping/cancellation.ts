@@ -6,7 +6,7 @@ import { goesOn } from '#core/workflow/decide/observe-note.ts';
 import { engineFailure } from '#core/workflow/state/failure.ts';
 import { isCalledOff } from '#core/workflow/state/given-up.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
-import { notesOf } from '../ports/attempt-notes.ts';
+import { readAttemptEvents } from '../ports/attempt-notes.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
@@ -94,8 +94,8 @@ export class Cancellation {
     const { slots } = this.#driver.run.view.state;
     const running = members.filter(({ slot }) => slotStateAt(slots, slot) === 'Running');
     const ids = running.map(({ id }) => id);
-    const notes = await notesOf(this.#ports, ids).catch(() => []);
-    const goingOn = new Set(running.filter((_, index) => goesOn(notes[index])));
+    const events = await readAttemptEvents(this.#ports, ids).catch(() => []);
+    const goingOn = new Set(running.filter((_, index) => goesOn(events[index])));
     return members.filter((each) => !goingOn.has(each));
   }
 

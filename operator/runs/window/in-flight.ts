@@ -58,8 +58,8 @@ export class InFlight {
       if (queue !== undefined) counts.set(queue, (counts.get(queue) ?? 0) + 1);
     }
     const aheadIn = (queue: string): number => [...this.#ahead.values()].filter((each) => each === queue).length;
-    for (const [queue, count] of ended) this.#window.noteEnded(this.#uid, queue, count, aheadIn(queue));
-    for (const [queue, count] of gone) this.#window.noteGone(this.#uid, queue, count, aheadIn(queue));
+    for (const [queue, count] of ended) this.#window.recordEnded(this.#uid, queue, count, aheadIn(queue));
+    for (const [queue, count] of gone) this.#window.recordRemoved(this.#uid, queue, count, aheadIn(queue));
   }
 
   /** Acquires permits, and returns the due attempts that may be published now, at most `maxCount`. */

@@ -137,7 +137,7 @@ export class WindowQueue {
   }
 
   /** Records that workers have just finished `count` tasks. They will soon claim as many again. */
-  noteEnded(part: Part, count: number, { slots, nowMs }: Now): void {
+  recordEnded(part: Part, count: number, { slots, nowMs }: Now): void {
     this.#lengths.begin(this.#usable(slots), nowMs);
     this.#ended.add(count, nowMs);
     this.#endedLately.add(count, nowMs);
@@ -145,7 +145,7 @@ export class WindowQueue {
   }
 
   /** Records a reading of the broker. It may or may not include what was granted while the reading was in progress. */
-  noteWaiting(waiting: number): void {
+  recordWaiting(waiting: number): void {
     this.#waiting = waiting;
     this.#mostAtWork = waiting === 0 ? Infinity : Math.max(1, this.#inFlight - waiting);
     this.#grantedBefore = this.#grantedSince;

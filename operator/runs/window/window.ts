@@ -118,23 +118,23 @@ export class Window {
    * Records that workers finished tasks of the run. As many messages may then wait as workers finished recently, if
    * that exceeds the normal limit. `stillAhead` is how many of the run's other tasks in flight were expedited.
    */
-  noteEnded(run: string, queueName: string, count: number, stillAhead = 0): void {
+  recordEnded(run: string, queueName: string, count: number, stillAhead = 0): void {
     const now = this.#now(queueName);
     const ended = this.#leave(run, queueName, count, { stillAhead, endedAtMs: now.nowMs });
-    if (ended > 0) this.#queueOf(queueName).noteEnded(this.#partOf(run, queueName), ended, now);
+    if (ended > 0) this.#queueOf(queueName).recordEnded(this.#partOf(run, queueName), ended, now);
   }
 
   /**
    * Records that messages of the run were withdrawn or lost. This frees capacity for others, but does not count as
    * throughput.
    */
-  noteGone(run: string, queueName: string, count: number, stillAhead = 0): void {
+  recordRemoved(run: string, queueName: string, count: number, stillAhead = 0): void {
     this.#leave(run, queueName, count, { stillAhead });
   }
 
   /** Records a reading of the broker: the messages in a queue that no worker has claimed and that wait for no key. */
-  noteWaiting(queueName: string, waiting: number): void {
-    this.#queues.get(queueName)?.noteWaiting(waiting);
+  recordWaiting(queueName: string, waiting: number): void {
+    this.#queues.get(queueName)?.recordWaiting(waiting);
   }
 
   /** Sets the facts about all keyed queues (`perKey` or `unique`). */

@@ -75,7 +75,7 @@ export function releasedTypeScriptTakers(): (client: Redis, podUid: string) => P
       .replace('${trafficFunctions}', readFileSync(join(REPOSITORY, 'io/brokers/queue-rules.lua'), 'utf8'))
       .replaceAll('${RETRIED_SECONDS}', '3600');
   const verdicts = ['Run', 'Withdrawn', 'Copy', 'Ended', 'Shut'] as const;
-  const [enter, noteOver] = [scriptOf('enterAll'), scriptOf('noteAllRetried')];
+  const [enter, recordEndsWithoutProof] = [scriptOf('enterAll'), scriptOf('noteAllRetried')];
   return (client, podUid) => {
     const tagOf = (text: string): string => `${tagHead(`${podUid}.1`)}${queue}:${attemptKey(text)}`;
     const names = ['unacked', 'unacked_index', 'arp:attempts', 'arp:marked', 'arp:traffic', 'arp:retried', 'arp:rest:'];
@@ -88,7 +88,7 @@ export function releasedTypeScriptTakers(): (client: Redis, podUid: string) => P
         return verdicts[verdict]!;
       },
       async finish(text, seconds) {
-        if (seconds > 0) await client.eval(noteOver, 1, 'arp:retried', attemptKey(text)!);
+        if (seconds > 0) await client.eval(recordEndsWithoutProof, 1, 'arp:retried', attemptKey(text)!);
         await client.hdel(keys.unacked, tagOf(text));
       },
     });

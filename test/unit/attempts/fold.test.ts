@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { AttemptNote } from '#core/attempts/attempt-note.ts';
+import type { AttemptEvent } from '#core/attempts/attempt-note.ts';
 import { addDuration, noDurations, quantileMs } from '#core/attempts/fold/durations.ts';
 import { countSince, withFailures } from '#core/attempts/fold/failure-groups.ts';
 import { followWorker, type ClusterFacts, type Followed } from '#core/attempts/fold/follow-worker.ts';
@@ -7,7 +7,7 @@ import { QueueWaits } from '#core/attempts/fold/queue-waits.ts';
 import { packAttempts, unpackAttempts, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import { judgeSilence, silentAfterMs } from '#core/attempts/fold/silent-worker.ts';
 import { withAttempts } from '#core/attempts/fold/task-profile.ts';
-import { decodeBatch, type NoteBatch } from '#core/attempts/note-batch.ts';
+import { decodeBatch, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { showSummary } from '#core/attempts/show/show-summary.ts';
 import { selectorValue } from '#core/attempts/show/selector-value.ts';
 import { taskSelectionOf } from '#core/attempts/show/task-selection.ts';
@@ -22,7 +22,7 @@ const cluster: ClusterFacts = {
   taskQueueOf: (name) => name,
   estimateWaitMs: () => 70,
 };
-const begun: AttemptNote = {
+const begun: AttemptEvent = {
   attempt: 'Begun',
   id: 'a',
   task: 't',
@@ -31,10 +31,10 @@ const begun: AttemptNote = {
   retries: 0,
   beganAtMs: 1_000,
 };
-const returned: AttemptNote = { ...begun, attempt: 'Returned', endedAtMs: 3_000 };
+const returned: AttemptEvent = { ...begun, attempt: 'Returned', endedAtMs: 3_000 };
 
-function follow(first: Partial<NoteBatch>, ...later: readonly Partial<NoteBatch>[]): Followed {
-  const batchOf = (more: Partial<NoteBatch>, serial: number): NoteBatch => {
+function follow(first: Partial<AttemptEventBatch>, ...later: readonly Partial<AttemptEventBatch>[]): Followed {
+  const batchOf = (more: Partial<AttemptEventBatch>, serial: number): AttemptEventBatch => {
     return { atMs: 20_000, worker: 'w@p', namespace: 'ml', podUid: 'u', startedAtMs: 1, serial, notes: [], ...more };
   };
   return followWorker(undefined, [batchOf(first, 1), ...later.map((each, at) => batchOf(each, at + 2))], {
@@ -52,7 +52,7 @@ test('a merged call names its survivor, and counts neither as a failure nor with
 });
 
 describe('an attempt that has begun', () => {
-  test.each<[string, readonly Partial<NoteBatch>[], readonly string[], number]>([
+  test.each<[string, readonly Partial<AttemptEventBatch>[], readonly string[], number]>([
     ['runs until its end is noted', [{}], [], 1],
     ['ends once', [{ notes: [returned] }], ['Succeeded'], 0],
     [

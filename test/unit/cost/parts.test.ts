@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { noteLimits, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import { followWorker, type FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
 import { judgeSilence } from '#core/attempts/fold/silent-worker.ts';
-import type { NoteBatch } from '#core/attempts/note-batch.ts';
+import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import { bookIdle, type SeenPod } from '#core/cost/book-idle.ts';
 import { bookWork, type PodWork } from '#core/cost/book-work.ts';
@@ -23,7 +23,7 @@ const oneGpu = { pool: 'gpu', slots: 1, gpus: 1, gpusPerTask: 1 };
 let members = 0;
 
 /** Without `run` it is a plain task, and without `until` it has only begun. */
-function attempt(run: string, from: number, until?: number, more: Partial<AttemptNote> = {}): AttemptNote {
+function attempt(run: string, from: number, until?: number, more: Partial<AttemptEvent> = {}): AttemptEvent {
   members += 1;
   const id = run === '' ? `t${members}` : idOf(run, 1, members);
   const end = until === undefined ? {} : ({ attempt: 'Returned', endedAtMs: at(until) } as const);
@@ -34,7 +34,7 @@ function attempt(run: string, from: number, until?: number, more: Partial<Attemp
 const idOf = (run48: string, step: number, member = 0): string =>
   encodeTaskId({ run48, round: 0, step, member, attempt: 0, kind: 'Message' });
 
-const ended = (note: AttemptNote, until: number): AttemptNote => ({
+const ended = (note: AttemptEvent, until: number): AttemptEvent => ({
   ...note,
   attempt: 'Returned',
   endedAtMs: at(until),
@@ -56,20 +56,20 @@ class Lab {
     this.#account = openAccount(size, at(0));
   }
 
-  batch(second: number, notes: readonly AttemptNote[], more: Partial<NoteBatch> = {}): NoteBatch {
+  batch(second: number, notes: readonly AttemptEvent[], more: Partial<AttemptEventBatch> = {}): AttemptEventBatch {
     this.#serial += 1;
     const writer = { worker: 'w@pod', namespace: 'ml', podUid: 'u', startedAtMs: at(0) };
     return { ...writer, atMs: at(second), serial: this.#serial, notes, ...more };
   }
 
-  fold(second: number, batches: readonly NoteBatch[]): this {
+  fold(second: number, batches: readonly AttemptEventBatch[]): this {
     const before = this.#worker;
-    const { worker, ended } = followWorker(before, batches as [NoteBatch], { cluster, nowMs: at(second) });
+    const { worker, ended } = followWorker(before, batches as [AttemptEventBatch], { cluster, nowMs: at(second) });
     this.#worker = JSON.parse(JSON.stringify(worker)) as FollowedWorker;
     return this.#book(second, { before, batches, running: worker.running, ended });
   }
 
-  hear(second: number, ...notes: readonly AttemptNote[]): this {
+  hear(second: number, ...notes: readonly AttemptEvent[]): this {
     return this.fold(second, [this.batch(second, notes)]);
   }
 
@@ -163,8 +163,8 @@ describe('running time', () => {
     const notes = Array.from({ length: 600 }, (_, each) => attempt(runA, each / 100, (each + 1) / 100));
     const lab = new Lab();
     lab
-      .fold(6, [lab.batch(6, notes.slice(0, noteLimits.inBatch))])
-      .fold(6, [lab.batch(6, notes.slice(noteLimits.inBatch))]);
+      .fold(6, [lab.batch(6, notes.slice(0, eventLimits.inBatch))])
+      .fold(6, [lab.batch(6, notes.slice(eventLimits.inBatch))]);
     expect(lab.costOf(runA).slotSeconds.running).toBeCloseTo(6, 1);
   });
 
@@ -323,7 +323,7 @@ const runningAt = (tasks: Tasks, second: number): Tasks =>
   tasks.filter(({ from, until }) => from <= second && second < until);
 
 /** What the worker writes in this second. */
-function batchesAt(lab: Lab, tasks: Tasks, second: number): readonly NoteBatch[] {
+function batchesAt(lab: Lab, tasks: Tasks, second: number): readonly AttemptEventBatch[] {
   const notes = tasks.flatMap(({ from, until, note }) => {
     if (until === second) return [ended(note, until)];
     return from === second ? [note] : [];
@@ -334,7 +334,7 @@ function batchesAt(lab: Lab, tasks: Tasks, second: number): readonly NoteBatch[]
 }
 
 function play(lab: Lab, tasks: Tasks, seconds: readonly number[], { fates, lostBatches = [] }: World): void {
-  let [unread, read] = [[] as NoteBatch[], [] as NoteBatch[]];
+  let [unread, read] = [[] as AttemptEventBatch[], [] as AttemptEventBatch[]];
   for (const second of seconds) {
     unread.push(...batchesAt(lab, tasks, second).filter(({ serial }) => !lostBatches.includes(serial)));
     const fate = second === seconds.at(-1) ? 'Read' : fates[second % fates.length];

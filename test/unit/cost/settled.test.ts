@@ -25,7 +25,7 @@ function openCosts(hasPods = true) {
   return {
     ...{ costs, begin, lastCost },
     pass: (ms: number) => (nowMs += ms),
-    chargeLast: () => costs.note('ml', new Map([[String(runs), runCostIn(numbers)]])),
+    chargeLast: () => costs.recordCosts('ml', new Map([[String(runs), runCostIn(numbers)]])),
     /** Ends so many runs, 200 a second. Returns how many need a further write. */
     flood: (count: number, everyMs = 5) =>
       Array.from({ length: count }, () => ((nowMs += everyMs), lastCost())).filter((cost) => !cost?.settled).length,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { noteIdOf } from '#core/base/task-id.ts';
+import { noResultMarkerIdOf } from '#core/base/task-id.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { isCopy } from '#core/celery/result-copy.ts';
@@ -31,7 +31,7 @@ test('a task with a given id stores its result under both ids, and its note unde
     [encodedId, '1', false],
     ['given', '1', false],
   ]);
-  expect(stored('given', { kind: 'Ignored' })).toEqual([[noteIdOf(encodedId), 'null', false]]);
+  expect(stored('given', { kind: 'Ignored' })).toEqual([[noResultMarkerIdOf(encodedId), 'null', false]]);
 });
 
 test('the client gets a large value itself, and the operator only the reference', () => {

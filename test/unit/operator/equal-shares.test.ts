@@ -43,11 +43,11 @@ function shareOfFirstTeam(slots: number, taskMsOf: Readonly<Record<string, numbe
   for (let ended = 0; ended < warmUp + counted; ended += 1) {
     while (soon.length > 0) soon.shift()!();
     claim();
-    window.noteWaiting(queue, waiting.length);
+    window.recordWaiting(queue, waiting.length);
     const { run, ms, untilMs } = running.shift()!;
     nowMs = untilMs;
     claim();
-    window.noteEnded(run, queue, 1, [...waiting, ...running].filter((each) => each.run === run && each.isAhead).length);
+    window.recordEnded(run, queue, 1, [...waiting, ...running].filter((each) => each.run === run && each.isAhead).length);
     if (ended >= warmUp) spentMs.all += ms;
     if (ended >= warmUp && run.startsWith('a')) spentMs.own += ms;
   }

@@ -161,7 +161,7 @@ test.each([
 ])('whether runs are concerned by a TaskQueue that %s', (_what, changed, concerns) => {
   const routes = new UsedRoutes('loud', copiesOf([queue('default')]) as never);
   for (const asked of [{ task: 'nap' }, { task: 'x', queue: 'named' }]) routes.find(asked);
-  expect(routes.noteQueue([changed])).toBe(concerns);
+  expect(routes.onQueueChange([changed])).toBe(concerns);
 });
 
 test('a change that concerned no run counts at once for the first run that needs it', () => {
@@ -169,10 +169,10 @@ test('a change that concerned no run counts at once for the first run that needs
   const routes = new UsedRoutes('loud', copies as never);
   routes.find({ task: 'nap', queue: 'default' });
   copies.workerPools.put(pool('p', ['routed']));
-  expect(routes.notePool([pool('p', ['routed'])])).toBe(false);
+  expect(routes.onPoolChange([pool('p', ['routed'])])).toBe(false);
   expect(routes.find({ task: 'nap' })).toMatchObject({ queue: { name: 'routed' }, carriesErrbacks: false });
   copies.taskQueues.put(queue('late', { routes: ['new'] }));
-  expect(routes.noteQueue([queue('late', { routes: ['new'] })])).toBe(false);
+  expect(routes.onQueueChange([queue('late', { routes: ['new'] })])).toBe(false);
   expect(routes.find({ task: 'new' })).toMatchObject({ queue: { name: 'late' } });
 });
 

@@ -119,7 +119,7 @@ test.each([
 ])('with %i parked tasks that can begin, it is %s that their queue stalls', (startable, isStalled) => {
   let nowMs = 0;
   const stalled = new StalledQueues(() => nowMs);
-  for (nowMs of [0, 60_000]) stalled.note(ref, readingOf({ lines: { unsorted: 0, startable } }));
+  for (nowMs of [0, 60_000]) stalled.record(ref, readingOf({ lines: { unsorted: 0, startable } }));
   expect(stalled.isStalled({ ref, queueName: 'q' })).toBe(isStalled);
 });
 

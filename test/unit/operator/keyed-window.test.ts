@@ -16,7 +16,7 @@ function openWindow(lines: Partial<KeyedQueueLoad>) {
     let sent = 0;
     for (let reading = 0; reading < 1_000; reading += 1) {
       sent += take(run, count - sent);
-      window.noteWaiting('q', startable);
+      window.recordWaiting('q', startable);
     }
     window.request(run, new Map());
     return sent;
@@ -58,7 +58,7 @@ test('when the parked messages are too large, a run has the usual window', () =>
 test('no message goes ahead until the rules are gone', () => {
   const { window, take } = openWindow({ takesTurns: false });
   take('large', 100_000);
-  window.noteGone('large', 'q', 2);
+  window.recordRemoved('large', 'q', 2);
   window.request('large', new Map());
   expect([take('small', 1), window.grantAhead('small', 'q', 1)]).toEqual([1, 0]);
   window.setKeyedQueues(new Map());

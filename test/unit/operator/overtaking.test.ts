@@ -33,7 +33,7 @@ function openWorld(slots: number, secondsOf = (_run: string): number => TASK_SEC
       running = running.filter(({ until }) => until > now);
       for (const { run } of ended) {
         const ahead = [...waiting, ...running].filter((each) => each.run === run && each.isAhead);
-        window.noteEnded(run, queue, 1, ahead.length);
+        window.recordEnded(run, queue, 1, ahead.length);
       }
       await settle(3);
       // At most two in a second, so that the tasks do not all end together.

@@ -54,7 +54,7 @@ function live(seconds: number, at: (second: number) => Second, more: object = {}
     const pool = { metadata: {}, spec: { concurrency: 1, autoscaling }, status: { ahead: shown } } as WorkerPool;
     const facts = { pool, spec: scalingSpecOf(pool), seen: seenIn(now, replicas), startMs: 60_000, taskMs: undefined };
     const verdict = ahead.decide({ ...facts, nowMs: second * 1_000 });
-    scaling.noteApplied(verdict, verdict.replicas);
+    scaling.recordApplied(verdict, verdict.replicas);
     if (verdict.replicas !== replicas) sizes.push(`${second}: ${verdict.replicas}`);
     ({ replicas, lookAgainAtMs } = verdict);
     podSeconds += replicas;

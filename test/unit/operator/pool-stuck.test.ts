@@ -140,9 +140,9 @@ describe('a pool that was stuck', () => {
     const pools = new StuckPools();
     const heard: string[] = [];
     pools.subscribe((namespace) => heard.push(namespace));
-    pools.note(aPool(1), stuck);
-    pools.note(aPool(1), stuck);
-    pools.note(aPool(generation), then);
+    pools.record(aPool(1), stuck);
+    pools.record(aPool(1), stuck);
+    pools.record(aPool(generation), then);
     expect(pools.get('ml/gpu') !== undefined).toBe(isStuck);
     expect(heard).toEqual(Array.from({ length: told }, () => 'ml'));
   });

@@ -19,14 +19,14 @@ const seen = (currentReplicas: number, inFlight: number) => ({
 /** A pool that has had one pod and no work since the time 0. */
 function idlePool(): ScalingMemory {
   const memory = new ScalingMemory();
-  memory.noteApplied(memory.decide(spec, seen(1, 0), 0), 1);
+  memory.recordApplied(memory.decide(spec, seen(1, 0), 0), 1);
   return memory;
 }
 
 test('the delay runs from work that was seen in a pass whose write failed', () => {
   const memory = idlePool();
   memory.decide(spec, seen(1, 1), 5_000);
-  memory.noteApplied(memory.decide(spec, seen(1, 0), 6_000), 1);
+  memory.recordApplied(memory.decide(spec, seen(1, 0), 6_000), 1);
   expect(memory.decide(spec, seen(1, 0), 15_999).replicas).toBe(1);
   expect(memory.decide(spec, seen(1, 0), 16_000).replicas).toBe(0);
 });

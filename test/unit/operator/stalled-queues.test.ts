@@ -25,7 +25,7 @@ function seenAfter(reads: readonly Read[]): { readonly isStalled: boolean | unde
       taken: [{ podUid: 'p', incarnation: 1, queue: 'gpu', count: taken }],
       leases: [],
     };
-    stalled.note(ref, waiting === undefined ? undefined : reading);
+    stalled.record(ref, waiting === undefined ? undefined : reading);
   }
   const isStalled = stalled.isStalled(queue);
   expect(stalled.in('ml').length, 'the list agrees').toBe(isStalled === true ? 1 : 0);

@@ -39,7 +39,7 @@ function stalledAfter(waitedMs: Case['waitedMs'], isWatchedSinceEmpty: boolean):
   const stalled = new StalledQueues(() => nowMs);
   const look = (name: string, waiting: number): void => {
     const reading = { waiting: new Map([['work', waiting]]), held: new Map<string, number>(), taken: [], leases: [] };
-    stalled.note({ namespace, name }, reading);
+    stalled.record({ namespace, name }, reading);
   };
   for (const [name, ms] of Object.entries(waitedMs)) {
     if (isWatchedSinceEmpty) look(name, 0);

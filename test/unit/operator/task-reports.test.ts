@@ -12,7 +12,7 @@ test('what tasks say is remembered by slot, that of members of a map as well; of
   const told = new TaskReports(plan);
   const report = { state: 'PROGRESS', done: 1, total: 2 };
   const reported = { attempt: 0, seen: 'Reported', report, worker } as const;
-  told.note(
+  told.recordAll(
     [
       { step: 1, member: 0, ...reported },
       { step: 1, member: 1, ...reported },
@@ -33,9 +33,9 @@ test('of a wide map only those members are remembered that spoke last, and every
   const base = state.maps.get(map)?.base ?? 0;
   const told = new TaskReports(plan);
   const failure = engineFailure('WorkerLost', 'gone');
-  told.note([{ step: 1, member: 0, attempt: 0, seen: 'Lost', failure, worker }], state);
+  told.recordAll([{ step: 1, member: 0, attempt: 0, seen: 'Lost', failure, worker }], state);
   const started = (member: number) => ({ step: map + 1, member, attempt: 0, seen: 'Started', worker }) as const;
-  for (let member = 0; member < 5_000; member += 1) told.note([started(0), started(member)], state);
+  for (let member = 0; member < 5_000; member += 1) told.recordAll([started(0), started(member)], state);
   expect(told.workers.size).toBe(101);
   expect([1, base, base + 1, base + 4_999].map((slot) => told.workers.has(slot))).toEqual([true, true, false, true]);
   expect([...told.lastErrors.keys()]).toEqual([1]);

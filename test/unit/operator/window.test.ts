@@ -50,8 +50,8 @@ describe('the window', () => {
 
   test('what has ended makes room, of which the waiting run is told once', async () => {
     wantAndTake(window, 'a', 20_000);
-    window.noteEnded('a', queue, 3);
-    window.noteEnded('a', queue, 4);
+    window.recordEnded('a', queue, 3);
+    window.recordEnded('a', queue, 4);
     await settle();
     expect(world.told).toEqual([['a']]);
     expect(window.grant('a', queue, usualPriority, 500)).toBe(7);
@@ -74,7 +74,7 @@ describe('the window', () => {
   test('nothing goes ahead of what others have sent, or of nothing', () => {
     expect(window.grantAhead('small', queue, wantAndTake(window, 'small', 1))).toBe(0);
     wantAndTake(window, 'large', 100_000);
-    window.noteWaiting(queue, 1_000);
+    window.recordWaiting(queue, 1_000);
     expect(window.grantAhead('other', queue, wantAndTake(window, 'other', 1))).toBe(0);
   });
 
@@ -82,7 +82,7 @@ describe('the window', () => {
     wantAndTake(window, 'large', 100_000);
     want(window, 'urgent', [3, 5]);
     want(window, 'large', [2, 100_000]);
-    window.noteEnded('large', queue, 4);
+    window.recordEnded('large', queue, 4);
     await settle();
     expect(window.grant('large', queue, 2, 500)).toBe(0);
     expect(window.grant('urgent', queue, 3, 500)).toBe(5);
@@ -91,12 +91,12 @@ describe('the window', () => {
   test('fast workers get as much as they took within the last 100 ms', async () => {
     window.setInFlight('a', new Map([[queue, 500]]));
     want(window, 'a', [usualPriority, 20_000]);
-    window.noteEnded('a', queue, 400);
+    window.recordEnded('a', queue, 400);
     await settle();
     // 100 are in flight, of which 10 fill the slots; 400 may wait.
     expect(window.grant('a', queue, usualPriority, 1_000)).toBe(310);
     await world.clock.turn(150);
-    window.noteEnded('a', queue, 10);
+    window.recordEnded('a', queue, 10);
     await settle();
     expect(window.grant('a', queue, usualPriority, 1_000)).toBe(0);
   });
@@ -104,11 +104,11 @@ describe('the window', () => {
   test('what was taken back or lost is room, and no sign of fast workers', async () => {
     window.setInFlight('a', new Map([[queue, 500]]));
     want(window, 'a', [usualPriority, 20_000]);
-    window.noteGone('a', queue, 460);
+    window.recordRemoved('a', queue, 460);
     await settle();
     // 40 are in flight, of which 10 fill the slots; 36 may wait.
     expect(window.grant('a', queue, usualPriority, 1_000)).toBe(6);
-    window.noteGone('a', queue, 1_000);
+    window.recordRemoved('a', queue, 1_000);
     await settle();
     expect(window.grant('a', queue, usualPriority, 1_000)).toBe(46);
   });
@@ -124,8 +124,8 @@ describe('the window', () => {
   test('workers that nobody knows are noticed by what is gone from the queue', async () => {
     world.slots = undefined;
     expect(wantAndTake(window, 'a', 1_000)).toBe(64);
-    window.noteWaiting(queue, 64);
-    window.noteWaiting(queue, 4);
+    window.recordWaiting(queue, 64);
+    window.recordWaiting(queue, 4);
     await world.clock.turn(100);
     expect(window.grant('a', queue, usualPriority, 500)).toBe(60);
   });
@@ -134,19 +134,19 @@ describe('the window', () => {
     wantAndTake(window, 'first', 46);
     want(window, 'stuck', [usualPriority, 100]);
     want(window, 'busy', [usualPriority, 100]);
-    window.noteEnded('first', queue, 20);
+    window.recordEnded('first', queue, 20);
     await settle();
     const granted = window.grant('busy', queue, usualPriority, 500);
     expect(granted).toBeLessThan(15);
     await world.clock.turn(400);
     expect(granted + window.grant('busy', queue, usualPriority, 500)).toBeGreaterThanOrEqual(20);
-    window.noteEnded('first', queue, 10);
+    window.recordEnded('first', queue, 10);
     expect(wantAndTake(window, 'stuck', 54)).toBeGreaterThan(0);
   });
 
   test('a run is told of its places although the process stood still before it could be told', async () => {
     wantAndTake(window, 'first', 50);
-    window.noteEnded('first', queue, 10);
+    window.recordEnded('first', queue, 10);
     want(window, 'second', [usualPriority, 1]);
     await world.clock.pause(400);
     expect(world.told.flat()).toContain('first');
@@ -168,7 +168,7 @@ describe('the window', () => {
     await settle();
     expect(window.grant('b', queue, usualPriority, 500)).toBe(5);
     expect(window.heldBack()).toEqual(new Map());
-    window.noteEnded('a', queue, 40);
+    window.recordEnded('a', queue, 40);
     window.giveBack('a', queue, 40);
     expect(wantAndTake(window, 'b', 1_000)).toBe(41);
   });
@@ -245,7 +245,7 @@ async function work(runs: Readonly<Record<string, Kind>>): Promise<(run: string)
     running = running.filter(({ untilMs }) => untilMs > nowMs);
     for (const { run } of over) {
       const ahead = [...waiting, ...running].filter((each) => each.run === run && each.isAhead);
-      window.noteEnded(run, queue, 1, ahead.length);
+      window.recordEnded(run, queue, 1, ahead.length);
       add(ended, run, 1);
     }
     await settle(3);
@@ -336,7 +336,7 @@ class Model {
     const some = Math.min(count, this.#inFlight.get(run) ?? 0);
     this.#ended += some;
     add(this.#inFlight, run, -some);
-    this.world.window.noteEnded(run, queue, some);
+    this.world.window.recordEnded(run, queue, some);
   }
 
   #come(run: string): void {
@@ -379,7 +379,7 @@ test('ten thousand runs of one task are served in the order in which they came, 
   const runs = Array.from({ length: 10_000 }, (_, at) => `run-${at}`);
   for (const run of runs) if (wantAndTake(window, run, 1) === 1) served.push(run);
   for (let at = 0; at < runs.length; at += 1) {
-    window.noteEnded(served[at]!, queue, 1);
+    window.recordEnded(served[at]!, queue, 1);
     if (at % 10 < 9) continue;
     await settle(1);
     for (const run of told.splice(0).flat()) if (window.grant(run, queue, usualPriority, 1) === 1) served.push(run);

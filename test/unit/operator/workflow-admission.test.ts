@@ -24,7 +24,7 @@ function fullOperator(isInRedis = false) {
   const woken: string[] = [];
   const deps = { config: { memoryBytes: 30_000 }, reflectors: { workflows }, objectless: noObjectlessRuns(workflows) };
   const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
-  workflows.subscribe(({ key }) => admission.note(key));
+  workflows.subscribe(({ key }) => admission.onWorkflowChange(key));
   workflows.put(workflow('first', { home: {} }));
   workflows.put(workflow('next'));
   return { workflows, admission, woken, wait: admission.waitOf(workflow('next'), small, { has: () => isInRedis }) };

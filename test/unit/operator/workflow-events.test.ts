@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import type { EventNote } from '#io/kube/event-recorder.ts';
+import type { KubeEventInput } from '#io/kube/event-recorder.ts';
 import { WorkflowEvents } from '#operator/controllers/workflow/workflow-events.ts';
 
 function told(shown: WorkflowStatus, next: WorkflowStatus, spec: object): readonly string[] {
-  const notes: EventNote[] = [];
+  const notes: KubeEventInput[] = [];
   const workflow = { metadata: { name: 'train', namespace: 'ml' }, spec, status: shown } as Workflow;
   new WorkflowEvents({ recordEvent: (note) => notes.push(note) }).recordChange(workflow, next);
   return notes.map(({ type, reason, message }) => `${type} ${reason}: ${message}`);
@@ -180,7 +180,7 @@ describe('events of a Workflow', () => {
   });
 
   test('tell once of each change that a retry is refused while the run stays cancelled, and what to set', () => {
-    const notes: EventNote[] = [];
+    const notes: KubeEventInput[] = [];
     const events = new WorkflowEvents({ recordEvent: (note) => notes.push(note) });
     const metadata = { name: 'train', namespace: 'ml' };
     const workflow = { metadata, spec: { cancel: true, retryFailed: 2 } } as unknown as Workflow;
@@ -198,7 +198,7 @@ describe('events of a Workflow', () => {
     ['Running', 'what waits is withdrawn, and what runs is asked to stop'],
     ['Finalizing', 'too late: its outcome stands already, and only its handlers are still to end'],
   ] as const)('a cancel while it is %s', (stage, message) => {
-    const notes: EventNote[] = [];
+    const notes: KubeEventInput[] = [];
     const workflow = { metadata: { name: 'train', namespace: 'ml' }, spec: { cancel: true } } as unknown as Workflow;
     new WorkflowEvents({ recordEvent: (note) => notes.push(note) }).recordCancel(workflow, { stage });
     expect(notes.map(({ reason, message }) => [reason, message])).toEqual([['CancelRequested', message]]);

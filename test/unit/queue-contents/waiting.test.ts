@@ -4,7 +4,7 @@ import { expectedWaitSeconds } from '#core/queue-contents/waiting/expected-wait.
 import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import { waitingChoiceOf } from '#core/queue-contents/waiting/waiting-choice.ts';
 import { namesText, waitText } from '#core/queue-contents/waiting/waiting-words.ts';
-import { noteFlow, ratesOf, takenRateOf, type QueueFlow } from '#core/traffic/queue-flow.ts';
+import { recordFlowReading, ratesOf, takenRateOf, type QueueFlow } from '#core/traffic/queue-flow.ts';
 import { withBacklogWait } from '#core/why/backlog-wait.ts';
 
 const nowMs = Date.parse('2027-01-01T00:00:00Z');
@@ -33,9 +33,9 @@ test.each([
 
 test('dropped tasks are no part of the rate at which workers take tasks', () => {
   const flowOf = (dropped: number): QueueFlow => {
-    let flow = noteFlow(undefined, { atMs: 0, waiting: 9_000, taken: 0 });
+    let flow = recordFlowReading(undefined, { atMs: 0, waiting: 9_000, taken: 0 });
     for (let taken = 1; taken <= 400; taken += 1)
-      flow = noteFlow(flow, { atMs: taken * 250, waiting: 9_000 - taken - (taken > 300 ? dropped : 0), taken });
+      flow = recordFlowReading(flow, { atMs: taken * 250, waiting: 9_000 - taken - (taken > 300 ? dropped : 0), taken });
     return flow;
   };
   expect(ratesOf(flowOf(5_000))?.out).toBeGreaterThan(80);

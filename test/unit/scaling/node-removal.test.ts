@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { continuedSpell, decideNote } from '#core/scaling/node-removal.ts';
+import { continuedSpell, decideEvictionState } from '#core/scaling/node-removal.ts';
 
 test.each([
   {
@@ -21,7 +21,7 @@ test.each([
   },
   { why: 'and so may one that never had', isBusy: false, forMs: 120_000, noted: undefined, want: { note: 'Idle' } },
 ] as const)('$why', ({ isBusy, forMs, noted, want }) => {
-  expect(decideNote({ isBusy, sinceMs: 0 }, noted, forMs)).toEqual(want);
+  expect(decideEvictionState({ isBusy, sinceMs: 0 }, noted, forMs)).toEqual(want);
 });
 
 test('a spell lasts until the pod is seen otherwise', () => {

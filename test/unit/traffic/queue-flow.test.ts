@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { noteFlow, ratesOf, rateText, waitsSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
+import { recordFlowReading, ratesOf, rateText, waitsSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
 
 const readEveryMs = 250;
 
 /** Reads a queue every 250 ms while `act` changes it. */
 function watch(readings: number, act: (at: number) => { waiting: number; taken: number }): QueueFlow | undefined {
   let flow: QueueFlow | undefined;
-  for (let at = 0; at < readings; at += 1) flow = noteFlow(flow, { atMs: at * readEveryMs, ...act(at) });
+  for (let at = 0; at < readings; at += 1) flow = recordFlowReading(flow, { atMs: at * readEveryMs, ...act(at) });
   return flow;
 }
 
@@ -43,7 +43,7 @@ describe('how long the oldest task waits', () => {
             cameAtMs.splice(which % cameAtMs.length, 1);
             taken += 1;
           }
-          flow = noteFlow(flow, { atMs, waiting: cameAtMs.length, taken });
+          flow = recordFlowReading(flow, { atMs, waiting: cameAtMs.length, taken });
           const since = waitsSince(flow);
           if (since !== undefined) expect(since).toBeGreaterThanOrEqual(Math.min(...cameAtMs));
         });

@@ -6,7 +6,7 @@ import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { QueuedTaskFields } from '#core/resources/queue-contents/queued-task.ts';
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
 import { findTroubles } from '#core/why/troubles.ts';
-import { keyNotes } from '#core/why/why-keys.ts';
+import { keyRuleWarnings } from '#core/why/why-keys.ts';
 import { whyPool } from '#core/why/why-pool.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
 import { whyAttempt } from '#core/why/why-unqueued-task.ts';
@@ -196,11 +196,11 @@ describe('the busiest keys', () => {
     ['unreadable tasks', backlogOf([count('?', 9)]), 'cannot read the key of 9 of its tasks'],
     ['the bound on RabbitMQ', { ...backlogOf([]), beyondMaxParked: 7 }, 'is reached, so 7 tasks wait in RabbitMQ'],
   ])('show %s', (_, backlog, words) => {
-    expect(keyNotes(waits(0), backlog).map(({ sentence }) => sentence)).toEqual([expect.stringContaining(words)]);
+    expect(keyRuleWarnings(waits(0), backlog).map(({ sentence }) => sentence)).toEqual([expect.stringContaining(words)]);
   });
 
   test('may have some tasks without a key among them', () => {
-    expect(keyNotes(waits(0), backlogOf([count('', 9), count('=a', 1)]))).toEqual([]);
+    expect(keyRuleWarnings(waits(0), backlogOf([count('', 9), count('=a', 1)]))).toEqual([]);
   });
 });
 

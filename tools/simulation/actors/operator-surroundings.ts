@@ -1,7 +1,7 @@
 import type { Log } from '#core/base/log.ts';
 import type { Census } from '#io/brokers/census.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import type { EventNote } from '#io/kube/event-recorder.ts';
+import type { KubeEventInput } from '#io/kube/event-recorder.ts';
 import type { Lease } from '#io/kube/lease.ts';
 import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
 import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
@@ -32,7 +32,7 @@ export interface OperatorSurroundings {
   readonly effects: LinkOptions['witness'];
   readonly store: StoreWitness;
   readonly log: Log;
-  readonly noted: (note: EventNote) => void;
+  readonly noted: (note: KubeEventInput) => void;
   /** Told when a term begins or gains namespaces, and before it ends. */
   readonly began: () => void;
   readonly ended: () => void;

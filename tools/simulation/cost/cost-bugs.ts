@@ -1,7 +1,7 @@
 import { RecordTurns } from '#io/attempts/record-turns.ts';
 import { CostFolder } from '#operator/cost/cost-folder.ts';
 import { CostWriter } from '#operator/cost/cost-writer.ts';
-import { NoteBatches } from '#worker/runtime/note-batches.ts';
+import { AttemptEventBatcher } from '#worker/runtime/note-batches.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import { replaced } from '../replaced.ts';
@@ -60,8 +60,8 @@ function accountsLost(): () => void {
 }
 
 function gapUntold(): () => void {
-  return replaced(NoteBatches.prototype, 'make', (real) => {
-    return function (this: NoteBatches, ...given) {
+  return replaced(AttemptEventBatcher.prototype, 'make', (real) => {
+    return function (this: AttemptEventBatcher, ...given) {
       return real.apply(this, given).map(({ lostSinceMs: _lost, ...batch }) => ({ ...batch, serial: 0 }));
     };
   });

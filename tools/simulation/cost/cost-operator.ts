@@ -96,7 +96,7 @@ export class CostOperator {
     const poll = (): void => {
       this.#readLeases();
       for (const [pool, run] of this.#options.holds())
-        costs.heldPods.note(`${namespace}/${pool}`, run === '' ? [] : [{ run, step: 2, task: 'train' }]);
+        costs.heldPods.setHolds(`${namespace}/${pool}`, run === '' ? [] : [{ run, step: 2, task: 'train' }]);
       clock.after(lookEveryMs, poll);
     };
     poll();

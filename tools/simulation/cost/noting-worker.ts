@@ -1,9 +1,9 @@
 import { encodeTaskId } from '#core/base/task-id.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { AttemptRecord, type NoteWrite } from '#io/attempts/attempt-record.ts';
+import { AttemptRecord, type AttemptEventWrite } from '#io/attempts/attempt-record.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
-import { AttemptNotes } from '#worker/runtime/attempt-notes.ts';
+import { AttemptEventReporter } from '#worker/runtime/attempt-notes.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';
 import type { Link } from '../kernel/link.ts';
@@ -29,7 +29,7 @@ export class NotingWorker {
   readonly #actor: Actor;
   readonly #chance: Chance;
   readonly #link: Link;
-  readonly #notes: AttemptNotes;
+  readonly #notes: AttemptEventReporter;
   readonly #attempts: RealAttempt[] = [];
   #drained: (() => void) | undefined;
 
@@ -38,7 +38,7 @@ export class NotingWorker {
     [this.#around, this.#options, this.#actor] = [around, options, new Actor(name)];
     this.#chance = around.chance.split(`tasks of ${name}`);
     this.#link = linkToRedis(around, this.#actor);
-    this.#notes = new AttemptNotes({
+    this.#notes = new AttemptEventReporter({
       ...around.timeline.clockOf(this.#actor),
       ...{ worker: `worker@${pod.pool}`, pod: { namespace, podUid }, write: (write) => this.#write(write) },
       log: { debug: quiet, info: quiet, warn: quiet, error: quiet },
@@ -111,7 +111,7 @@ export class NotingWorker {
   }
 
   /** A client whose connection breaks may send its last command again, seconds later. */
-  async #write(write: NoteWrite): Promise<void> {
+  async #write(write: AttemptEventWrite): Promise<void> {
     const { redis, faults, timeline } = this.#around;
     const [copy, begun] = [structuredClone(write), [...this.#attempts]];
     const perform = (): Promise<void> => {

@@ -90,7 +90,7 @@ export class LinedBroker extends MemoryBroker {
       const taken = lines.take({ worker: incarnation, tag, mayStart: this.traffic.mayStart(queue), mayRun });
       if (taken === undefined) break;
       if (taken.isMerged) this.#mergedTags.add(tag);
-      else this.traffic.noteStart(queue);
+      else this.traffic.recordStart(queue);
       const [delivery, suspicion] = [this.hold({ tag, queue, text: taken.text }), this.deaths.suspicionOf(taken.text)];
       deliveries.push({ ...delivery, isLined: true, ...(suspicion === undefined ? {} : { suspicion }) });
       room = Math.min(room, atOnceWith(taken.text));

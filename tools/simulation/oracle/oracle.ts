@@ -10,7 +10,7 @@ import { parseTag } from '#io/brokers/delivery-tag.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { decodeOutboxEntry } from '#io/brokers/outbox-entry.ts';
 import type { BeginAnswer, RunKey } from '#io/runs/run-store.ts';
-import type { EventNote } from '#io/kube/event-recorder.ts';
+import type { KubeEventInput } from '#io/kube/event-recorder.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
 import type { StoreWitness } from '../servers/redis-ports.ts';
 import { canary } from '../canvas/random-canvas.ts';
@@ -116,7 +116,7 @@ export class Oracle implements StoreWitness {
   }
 
   runLostData(uid: string): void {
-    this.cases.find((each) => each.uid === uid)?.noteLoss(this.#surroundings.nowMs());
+    this.cases.find((each) => each.uid === uid)?.recordLoss(this.#surroundings.nowMs());
   }
 
   caseOf(run48: string): WorkflowCase | undefined {
@@ -265,7 +265,7 @@ export class Oracle implements StoreWitness {
     this.#hides(`a log line "${message}"`, () => textOf(fields) + message);
   }
 
-  noted(note: EventNote): void {
+  noted(note: KubeEventInput): void {
     this.#hides(`an event ${note.reason}`, () => note.message);
   }
 

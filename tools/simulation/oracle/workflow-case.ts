@@ -151,7 +151,7 @@ export class WorkflowCase {
     return this.lossesAtMs.length;
   }
 
-  noteLoss(atMs: number): void {
+  recordLoss(atMs: number): void {
     this.lossesAtMs.push(atMs);
     const slots = decodeCheckpoint(this.checkpoint ?? '', this.uid)?.slots ?? new Uint8Array();
     // Members of maps are left out: they begin anew when their list is computed again.

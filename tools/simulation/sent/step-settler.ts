@@ -1,6 +1,6 @@
 // What a simulated worker does for a step of a worker-driven run. The product decides and performs it. Each call to a server
 // is a separate one, as in a Celery pool, so the worker can die between any two.
-import { keptMs, noteTimes, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { keptMs, eventTimes, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import { entries } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { recordIdOf } from '#core/base/task-id.ts';
@@ -51,7 +51,7 @@ export class StepSettler {
     const { timeline, results: redis } = this.#around;
     const [{ actor }, { task, retries }, id] = [this.#worker, message, recordIdOf(stepIdOf(message)) ?? ''];
     const beganAtMs = Math.floor(epochMs + timeline.nowMs);
-    const note: AttemptNote = { attempt: 'Begun', id: message.id, task, queue, worker: actor.name, retries, beganAtMs };
+    const note: AttemptEvent = { attempt: 'Begun', id: message.id, task, queue, worker: actor.name, retries, beganAtMs };
     const expireIn = (ms: number): (() => void) =>
       timeline.in(ms, redis.actor, 'a note expires', () => redis.change(({ results }) => results.texts.delete(id)));
     let keep: (() => void) | undefined;
@@ -59,13 +59,13 @@ export class StepSettler {
       keep?.();
       keep = expireIn(keptMs.Begun);
       if (redis.isUp) redis.change(({ results }) => void results.store([{ id, text: JSON.stringify(note) }]));
-      stop = timeline.timer(noteTimes.repeatBegunMs, actor, 'notes an attempt', tell);
+      stop = timeline.timer(eventTimes.repeatBegunMs, actor, 'notes an attempt', tell);
     };
-    let stop = timeline.timer(noteTimes.tellBegunAfterMs, actor, 'notes an attempt', tell);
+    let stop = timeline.timer(eventTimes.tellBegunAfterMs, actor, 'notes an attempt', tell);
     return () => {
       stop();
       keep?.();
-      if (keep !== undefined) expireIn(noteTimes.batchMs);
+      if (keep !== undefined) expireIn(eventTimes.batchMs);
     };
   }
 

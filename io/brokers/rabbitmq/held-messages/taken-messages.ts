@@ -37,7 +37,7 @@ export class TakenMessages {
   constructor(options: TakenMessagesOptions) {
     this.books = new MessageBooks(options);
     this.feed = options.transport.feed(options.queues, () => {
-      this.note(this.#recent.takeAll(), overSeconds.unheard).catch(() => undefined);
+      this.recordEnded(this.#recent.takeAll(), overSeconds.unheard).catch(() => undefined);
     });
   }
 
@@ -81,7 +81,7 @@ export class TakenMessages {
   }
 
   /** Records that the tasks of these messages have ended, and for how long their copies are dropped. */
-  note(messages: readonly Pick<Taken, 'tag' | 'call'>[], seconds: number): Promise<void> {
+  recordEnded(messages: readonly Pick<Taken, 'tag' | 'call'>[], seconds: number): Promise<void> {
     return this.books.finish(messages.map(({ tag, call }) => ({ tag, call, overSeconds: seconds })));
   }
 
@@ -89,13 +89,13 @@ export class TakenMessages {
    * Records a long-lived end for the calls whose copies no result would stop. Plain tasks without results get one only
    * if they were redelivered, since a record for each of them would fill Redis.
    */
-  async noteOver(batch: readonly Settlement[]): Promise<void> {
+  async recordEndsWithoutProof(batch: readonly Settlement[]): Promise<void> {
     const over = batch.flatMap(({ isRetry = false, endsUnproven = false, tag, publications }) => {
       if (!(isRetry || endsUnproven) || this.putBack(tag, publications).length > 0) return [];
       return this.find(tag).filter(({ isAgain, text }) => isRetry || isAgain || !endsWithResult(text));
     });
     // A failure must not repeat the settlement, which would publish its messages again.
-    await this.note(over, overSeconds.unproven).catch(() => undefined);
+    await this.recordEnded(over, overSeconds.unproven).catch(() => undefined);
   }
 
   /** See `RabbitConsumer.findLost`. */

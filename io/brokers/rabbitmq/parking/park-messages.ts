@@ -109,7 +109,7 @@ export class ParkMessages {
    * Call it when the channel has closed, and RabbitMQ has requeued the buffered messages. If the channel broke,
    * RabbitMQ may have missed the acknowledgements.
    */
-  noteClosed(isBroken: boolean): void {
+  onChannelClosed(isBroken: boolean): void {
     const recent = this.#recent.takeAll();
     if (isBroken) [this.#acknowledged, this.#doubted] = [[], [...this.#doubted, ...recent.map(({ call }) => call)]];
     this.#inHand = [];

@@ -110,7 +110,7 @@ export class QueueParker {
       this.#messages.acknowledge(tap);
       const isBroken = channel.isClosed;
       await tap.close();
-      this.#messages.noteClosed(isBroken);
+      this.#messages.onChannelClosed(isBroken);
     }
   }
 

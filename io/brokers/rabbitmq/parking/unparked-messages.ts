@@ -46,7 +46,7 @@ export async function unparkSome({ client, prefix, queues }: UnparkPorts, queue:
   );
   const sent = texts.filter((_text, at) => fates[at] === 'Taken');
   await answered(Promise.all(sent.map((text) => client.lrem(keys.unparked(queue), 1, text))));
-  if (fates.includes('Refused')) queues.noteFull?.(queue);
+  if (fates.includes('Refused')) queues.markFull?.(queue);
   if (fates.includes('Missing')) await queues.prepare({ queue });
   return sent.length;
 }
