@@ -18,7 +18,7 @@ import { openLogs } from './logs/open-logs.ts';
 import { InlineRunner } from './runtime/inline-runner.ts';
 import { openIsolatedRunner } from './runtime/isolated-runner.ts';
 import { TaskTally } from './runtime/task-tally.ts';
-import { tellLeft } from './runtime/log-failure.ts';
+import { logBackgroundError } from './runtime/log-failure.ts';
 import { TasksUnusable } from './runtime/thread-loading.ts';
 import { TaskWorker } from './runtime/worker.ts';
 import type { WorkerPorts } from './runtime/worker-ports.ts';
@@ -129,7 +129,7 @@ type Runners = Pick<WorkerPorts, 'threads' | 'tasks'> & { readonly inline: Inlin
 /** Loads the tasks, and starts the first thread or process for them. */
 async function openRunners(config: Config, log: Logger, onClogged: () => void): Promise<Runners> {
   const { tasksPath, threadLimits: limits, concurrency, ownProcess } = config;
-  const onLeft = (error: LeftError): void => tellLeft(log, error);
+  const onLeft = (error: LeftError): void => logBackgroundError(log, error);
   const threads = await openIsolatedRunner({
     url: taskThreadUrl,
     tasksPath,

@@ -1,6 +1,6 @@
 // Inspects a Celery app for `arpeggio check --app`. A Python subprocess imports the app, lists its tasks with their
 // routes, and reports which calls do not match the signature of their task. It runs no task.
-import type { ToldRoute } from '#core/from-celery/declared-options.ts';
+import type { ReportedRoute } from '#core/from-celery/declared-options.ts';
 import type { PythonChoice } from '../local/python/python-choice.ts';
 import { PythonProgram } from '../local/python/python-program.ts';
 import type { CallShape } from './call-shapes.ts';
@@ -31,7 +31,7 @@ export interface Misfit {
 
 export interface AppAnswer {
   /** The route of every task of the app. Celery's built-in tasks have no route. */
-  readonly tasks: Readonly<Record<string, ToldRoute>>;
+  readonly tasks: Readonly<Record<string, ReportedRoute>>;
   /** One entry for each call: null if the call matches, or if the app lacks the task. */
   readonly misfits: readonly (Misfit | null)[];
 }

@@ -1,6 +1,6 @@
 // Part of `arpeggio check`: reports deduplication rules (`unique` in a TaskQueue) that would have no effect, because
 // their task does not exist or is sent to another queue.
-import type { ToldRoute } from '#core/from-celery/declared-options.ts';
+import type { ReportedRoute } from '#core/from-celery/declared-options.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 import { namesText, nearestTask, type KnownTasks } from './check-tasks.ts';
@@ -41,7 +41,7 @@ export function checkUniqueTasks(queues: readonly Manifest[], tasks: KnownTasks)
 /** Reports entries of `unique` in a queue to which the app does not send their task. */
 export function checkUniqueRoutes(
   queues: readonly Manifest[],
-  routes: ReadonlyMap<string, ToldRoute>,
+  routes: ReadonlyMap<string, ReportedRoute>,
 ): readonly Finding[] {
   const written = writtenUnique(queues);
   return written.flatMap(({ task, finding }) => {

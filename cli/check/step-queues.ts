@@ -1,7 +1,7 @@
 // Part of `arpeggio check --app`: routes each step with the TaskQueues in the checked files. Warns if a step has no
 // queue, if no WorkerPool consumes its queue, or if the Celery app routes the task elsewhere.
 import { defined } from '#core/base/defined.ts';
-import type { ToldRoute } from '#core/from-celery/declared-options.ts';
+import type { ReportedRoute } from '#core/from-celery/declared-options.ts';
 import { buildRouteTable, lastResort, resolveQueue, type RouteTable } from '#core/routing/route-table.ts';
 import type { Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
@@ -34,7 +34,7 @@ export class StepQueues {
   }
 
   /** `route` is where the app's Celery clients send the task. */
-  findingsOf(written: WrittenStep, route: ToldRoute | undefined): readonly Finding[] {
+  findingsOf(written: WrittenStep, route: ReportedRoute | undefined): readonly Finding[] {
     const { step, open, finding } = written;
     if (this.#in(written.namespace).table.byName.size === 0) return [];
     const escalateTo = open.has('escalateTo') ? undefined : step.retry?.escalateTo;
@@ -56,7 +56,7 @@ export class StepQueues {
   }
 
   /** A Workflow does not use the app's router, which surprises users who set `queue=` on a task. */
-  #elsewhere(written: WrittenStep, { queue, isDefault, doubt }: ToldRoute = {}): string | undefined {
+  #elsewhere(written: WrittenStep, { queue, isDefault, doubt }: ReportedRoute = {}): string | undefined {
     const { task, queue: named } = written.step;
     const found = this.#resolve(written, named);
     const isRouted = queue !== undefined && isDefault !== true && doubt === undefined;

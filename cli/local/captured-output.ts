@@ -7,11 +7,11 @@ export type OutputStream = 'stdout' | 'stderr';
  * Redirects everything written to stdout and stderr to `onLine`, line by line. Returns a function that restores the
  * streams.
  */
-export function captureOutput(hear: (stream: OutputStream, line: string) => void): () => void {
+export function captureOutput(onLine: (stream: OutputStream, line: string) => void): () => void {
   const restore = (['stdout', 'stderr'] as const).map((stream) => {
     const target = process[stream];
     const write = target.write.bind(target);
-    const lines = new LineBuffer((line) => hear(stream, line));
+    const lines = new LineBuffer((line) => onLine(stream, line));
     target.write = (chunk: Uint8Array | string, encoding?: unknown, done?: unknown): boolean => {
       lines.add(typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString('utf8'));
       const call = typeof encoding === 'function' ? encoding : done;
@@ -30,21 +30,21 @@ export function captureOutput(hear: (stream: OutputStream, line: string) => void
 
 /** Splits chunks of text into complete lines. */
 class LineBuffer {
-  readonly #hear: (line: string) => void;
+  readonly #onLine: (line: string) => void;
   #rest = '';
 
-  constructor(hear: (line: string) => void) {
-    this.#hear = hear;
+  constructor(onLine: (line: string) => void) {
+    this.#onLine = onLine;
   }
 
   add(text: string): void {
     const lines = (this.#rest + text).split('\n');
     this.#rest = lines.pop() ?? '';
-    for (const line of lines) this.#hear(line);
+    for (const line of lines) this.#onLine(line);
   }
 
   flush(): void {
-    if (this.#rest !== '') this.#hear(this.#rest);
+    if (this.#rest !== '') this.#onLine(this.#rest);
     this.#rest = '';
   }
 }

@@ -60,7 +60,7 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Loca
       withdraw: (queue, ids) => broker.withdraw(queue, ids),
       revoke: (ids) => broker.revoke(ids),
       ask: (ids) => broker.ask(ids),
-      hearShutdowns: () => () => undefined,
+      subscribeToShutdowns: () => () => undefined,
       publish: () => Promise.reject(new Error('a queue of this process is reached by its own store')),
     },
     clock,

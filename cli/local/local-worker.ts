@@ -30,8 +30,8 @@ export function openLocalWorker(options: LocalWorkerOptions): TaskWorker {
   const consumer = new MemoryConsumer({ broker, results, queues: queues.names, podUid: 'local' });
   // Reports queue depths to the engine, which in a cluster the operator gets by polling the broker. Without them, tasks
   // that wait in this worker for a rate limit or an eta would keep the engine from sending others.
-  const tellWaiting = (): void => local.engine.recordWaiting(broker.depths(queues.names));
-  const lease = { took: tellWaiting, released: () => undefined };
+  const reportQueueDepths = (): void => local.engine.recordWaiting(broker.depths(queues.names));
+  const lease = { took: reportQueueDepths, released: () => undefined };
   const ports = {
     consumer,
     results,
@@ -52,7 +52,7 @@ export function openLocalWorker(options: LocalWorkerOptions): TaskWorker {
     concurrency,
     hostname,
     trackStarted: true,
-    tellsFailures: false,
+    logsFailures: false,
     isAlone: true,
   });
 }

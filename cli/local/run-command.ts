@@ -39,7 +39,7 @@ import { RunClock } from './run-clock.ts';
 import { reportEnd } from './run-report.ts';
 import { openTaskModules } from './task-modules.ts';
 import { taskLog } from './task-log.ts';
-import { tellLeft } from './tell-left.ts';
+import { logBackgroundError } from './tell-left.ts';
 import { withCacheFile, type LocalCache } from './local-cache.ts';
 
 const realServices =
@@ -89,7 +89,7 @@ async function runWith(cache: LocalCache, command: RunCommand, terminal: Termina
   claimUncaught();
   const [cost, clock] = [new LocalCost(), new RunClock(() => stage.run?.width ?? 0)];
   const { modules: paths, python: choice } = tasksOf(command);
-  const loaded = paths.length === 0 ? undefined : await openTaskModules(paths, (error) => tellLeft(log, error));
+  const loaded = paths.length === 0 ? undefined : await openTaskModules(paths, (error) => logBackgroundError(log, error));
   const queues = queuesOf(prepared, (task) => choice !== undefined && loaded?.tasks.has(task) !== true);
   const workers = await LocalWorkers.open({
     ...{ choice, queues, results, cache, clock, cost, log },

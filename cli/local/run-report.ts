@@ -40,7 +40,7 @@ export async function reportEnd(run: LocalRun, options: EndOptions): Promise<Exi
   const status = run.status();
   const result = await run.resultText();
   if (!command.isQuiet || result === undefined)
-    await tellEnd(run, status, { ...options, name: workflow.manifest.name });
+    await printSummary(run, status, { ...options, name: workflow.manifest.name });
   const text =
     command.output === 'failures'
       ? JSON.stringify(run.failures(), undefined, 2)
@@ -72,20 +72,20 @@ interface Tale extends Pick<EndOptions, 'terminal' | 'lastWordsOf'> {
   readonly name: string;
 }
 
-async function tellEnd(run: LocalRun, status: WorkflowStatus, tale: Tale): Promise<void> {
+async function printSummary(run: LocalRun, status: WorkflowStatus, tale: Tale): Promise<void> {
   const { terminal, name } = tale;
   const { failures = [], handlers = [] } = status;
   terminal.err(`${plainLine(name)}: ${verdictText(status, terminal)}\n`);
   // Print each distinct traceback once for each step. Map items often fail the same way, and would push everything else
   // off the screen.
-  const told = new Set<string>();
+  const printed = new Set<string>();
   for (const failure of failures) {
     const who = failedElement(failure);
     terminal.err(`${terminal.style('red', plainLine(who))}${plainText(failureText(failure).slice(who.length))}\n`);
     const details = await detailsOf(run, failure, tale);
     const key = `${failure.path} ${details}`;
-    if (details !== '' && !told.has(key)) terminal.err(`${terminal.style('dim', plainText(details))}\n`);
-    told.add(key);
+    if (details !== '' && !printed.has(key)) terminal.err(`${terminal.style('dim', plainText(details))}\n`);
+    printed.add(key);
   }
   terminal.err(moreFailuresText(status));
   for (const { path, task, state: became, message: said } of handlers) {
@@ -118,8 +118,8 @@ async function detailsOf(run: LocalRun, failure: StepFailure, { lastWordsOf }: T
  */
 function framesIn(traceback: string): readonly string[] {
   const [own = '', ...causes] = traceback.split(/\n\n[^\n]*the following exception:\n\n/).reverse();
-  const told = causes.flatMap((cause) => [`  caused by ${cause.split('\n')[0] ?? ''}`, ...framesOf(cause)]);
-  return [...framesOf(own), ...told];
+  const causeLines = causes.flatMap((cause) => [`  caused by ${cause.split('\n')[0] ?? ''}`, ...framesOf(cause)]);
+  return [...framesOf(own), ...causeLines];
 }
 
 function framesOf(stack: string): readonly string[] {

@@ -11,7 +11,7 @@ type Write = (fields: object, message: string) => void;
  * they come from the task context.
  */
 export function taskLog(
-  hear: (entry: LogEntry) => void,
+  onEntry: (entry: LogEntry) => void,
   pathOf: (taskId: string) => string | undefined,
 ): Record<'debug' | 'info' | 'warn' | 'error', Write> & WorkerLog {
   const write =
@@ -19,7 +19,7 @@ export function taskLog(
     (given, message) => {
       const { task, taskId, ...fields } = { ...inlineTask(), ...(given as Record<string, unknown>) };
       const path = typeof taskId === 'string' ? pathOf(taskId) : undefined;
-      hear({
+      onEntry({
         level,
         message,
         fields: typeof taskId === 'string' && task === undefined ? { taskId, ...fields } : fields,

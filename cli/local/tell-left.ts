@@ -5,7 +5,7 @@ import type { WorkerLog } from '#worker/runtime/worker-ports.ts';
  * Logs an uncaught error that fails no task, because it came from a task module or from a task that had already ended.
  * The entry has the error's message and where it was thrown.
  */
-export function tellLeft(log: WorkerLog, { request, exception, traceback }: LeftError): void {
+export function logBackgroundError(log: WorkerLog, { request, exception, traceback }: LeftError): void {
   const [frame] = /^\s+at .*$/m.exec(traceback ?? '') ?? [];
   const words = (JSON.parse(exception.messageText) as unknown[]).map(String).join(', ');
   const at = frame === undefined ? {} : { at: frame.trim().slice('at '.length) };

@@ -91,7 +91,7 @@ export class TestWorker {
     const { promise, resolve } = Promise.withResolvers<Handed | null>();
     this.#give = resolve;
     if (!this.#hasIdleProcess) void this.#fetch();
-    for (const tell of this.#rested.splice(0)) tell();
+    for (const notify of this.#rested.splice(0)) notify();
     return promise;
   }
 

@@ -25,10 +25,10 @@ const gatherMs = 20;
 export class LineDisplay implements RunDisplay {
   readonly #options: LineDisplayOptions;
   readonly #elements: readonly GraphElement[];
-  readonly #told = new Map<string, string>();
+  readonly #lastPrinted = new Map<string, string>();
   readonly #phases = new Map<string, { readonly phase: string; readonly sinceMs: number }>();
   readonly #begunAtMs: number;
-  readonly #throttle = new Throttle(gatherMs, () => this.#tell());
+  readonly #throttle = new Throttle(gatherMs, () => this.#printChanges());
 
   constructor(options: LineDisplayOptions) {
     this.#options = options;
@@ -53,14 +53,14 @@ export class LineDisplay implements RunDisplay {
     this.#throttle.end();
   }
 
-  #tell(): void {
+  #printChanges(): void {
     const { states } = this.#options.see();
     for (const element of this.#elements) {
       const shown = states.get(element.path);
       if (shown === undefined || untold.has(shown.state) || isNoHandlersTurn(element, shown)) continue;
       const word = [shown.state, shown.attempt, shown.progress].join(' ');
-      if (this.#told.get(element.path) === word) continue;
-      this.#told.set(element.path, word);
+      if (this.#lastPrinted.get(element.path) === word) continue;
+      this.#lastPrinted.set(element.path, word);
       this.#options.terminal.err(`${this.#formatLine(element, shown)}\n`);
     }
   }

@@ -34,7 +34,7 @@ export class RecordingRunner implements CallRunner {
 
   constructor(registry: Registry, clock: VirtualClock) {
     claimUncaught();
-    this.#inline = new InlineRunner(registry, tellLeft);
+    this.#inline = new InlineRunner(registry, logBackgroundError);
     this.#clock = clock;
   }
 
@@ -94,7 +94,7 @@ export class RecordingRunner implements CallRunner {
 }
 
 /** Logs an error that a task left uncaught after it ended. No run can report it, and the test may be over. */
-function tellLeft({ request, exception, traceback }: LeftError): void {
+function logBackgroundError({ request, exception, traceback }: LeftError): void {
   const whose = request === undefined ? 'a task module' : `task ${request.task} (${request.id})`;
   console.error(`${whose} left an error after its end that nobody caught: ${traceback ?? exception.messageText}`);
 }

@@ -72,7 +72,7 @@ export const eventTimes = {
   /** How long events are buffered to form a batch. An event that changes a step is written immediately. */
   batchMs: 250,
   /** Delay before `Begun` is reported. A shorter task has a result before anybody could see it running. */
-  tellBegunAfterMs: 1_000,
+  reportBegunAfterMs: 1_000,
   repeatBegunMs: 3_000,
   /** Interval at which a busy worker writes a snapshot: the list of all attempts that it is running. */
   rollCallMs: 10_000,

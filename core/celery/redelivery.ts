@@ -19,28 +19,28 @@ export interface Losses {
 }
 
 /** Reads the losses from a message. Without Arpeggio's headers only `redelivered` is known, which does not say why. */
-export function lossesOf({ headers, retries, redelivered }: Told): Losses {
+export function lossesOf({ headers, retries, redelivered }: DeliveryFields): Losses {
   const deliveries = countOf(headers.get(deliveriesHeader), retries);
   if (deliveries === undefined) return { wasCutOff: redelivered, deaths: 0 };
-  const told = countOf(headers.get(deathsHeader), retries);
+  const recordedDeaths = countOf(headers.get(deathsHeader), retries);
   // Deliveries that the recorded deaths do not account for come from an older worker or operator, which counted every
   // loss and did not distinguish a stop from a death.
-  const deaths = told === undefined ? deliveries : told + Math.max(0, deliveries - deliveriesAt(told));
+  const deaths = recordedDeaths === undefined ? deliveries : recordedDeaths + Math.max(0, deliveries - deliveriesAt(recordedDeaths));
   return { wasCutOff: deliveries > 0, deaths };
 }
 
 /** The last `count` workers that count against a task, the earliest first. Older releases did not name them. */
-export function lostWorkersOf(message: Omit<Told, 'redelivered'>, count: number): readonly (string | undefined)[] {
+export function lostWorkersOf(message: Omit<DeliveryFields, 'redelivered'>, count: number): readonly (string | undefined)[] {
   const most = Math.min(count, MOST_DEATHS);
   return [...Array.from({ length: most }, () => undefined), ...namedIn(message)].slice(-most);
 }
 
-function namedIn({ headers, retries }: Omit<Told, 'redelivered'>): readonly string[] {
+function namedIn({ headers, retries }: Omit<DeliveryFields, 'redelivered'>): readonly string[] {
   const [during, ...workers] = elements(headers.get(lostWithHeader) ?? '') ?? [];
   return Number(during) === retries ? workers.flatMap((each) => decodeString(each) ?? []) : [];
 }
 
-type Told = Pick<TaskMessage, 'headers' | 'retries' | 'redelivered'>;
+type DeliveryFields = Pick<TaskMessage, 'headers' | 'retries' | 'redelivered'>;
 
 /** What the loss of a worker means for one of the tasks that it was running. */
 export interface Loss {

@@ -176,8 +176,8 @@ function parseRest(
   }
   const lists = parsePriorityLists(data);
   if (!lists.ok) return refuse(...lists.error);
-  const told = lists.value === undefined ? {} : { priorityLists: lists.value };
-  const rest = { ...addresses, keyPrefix, resultKeyPrefix, ...told };
+  const listSettings = lists.value === undefined ? {} : { priorityLists: lists.value };
+  const rest = { ...addresses, keyPrefix, resultKeyPrefix, ...listSettings };
   if (ca === undefined) return ok(rest);
   if (!ca.includes('-----BEGIN CERTIFICATE-----'))
     return refuse('ca.crt', 'is no certificate in PEM; it begins with -----BEGIN CERTIFICATE-----');

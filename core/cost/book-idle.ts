@@ -33,7 +33,7 @@ export interface IdleBooks {
  * Within this time a task that has begun shows in an attempt event, or in the lease if it blocks the thread that writes
  * events.
  */
-const heardWithinMs = 15_000;
+const taskVisibleWithinMs = 15_000;
 /**
  * Within this time a task that does not block that thread shows in an event. The end of a hold cannot wait longer,
  * because its run may have ended.
@@ -110,7 +110,7 @@ function settled({ account, isMute }: LookedAt, heldFor: Hold | undefined, books
   const { lastRun } = account;
   const booking = new Booking(account, charges);
   const mayBeClaimed = lastRun === undefined || (lastRun !== '' && isLive(lastRun));
-  const untilMs = nowMs - (mayBeClaimed ? costLimits.claimMs : heardWithinMs);
+  const untilMs = nowMs - (mayBeClaimed ? costLimits.claimMs : taskVisibleWithinMs);
   if (isMute) booking.account.unknownUntilMs = Math.max(account.unknownUntilMs, untilMs);
   else if (account.heldFor !== undefined) booking.idleUntil(nowMs - eventWrittenWithinMs);
   booking.account.heldFor = heldFor;

@@ -6,7 +6,7 @@ import type { FollowedWorker } from '../attempts/fold/follow-worker.ts';
 import type { BegunAttempt, EndedAttempt } from '../attempts/fold/recorded-attempt.ts';
 import type { AttemptEventBatch } from '../attempts/note-batch.ts';
 import type { Charges } from './charges.ts';
-import { hearBatches } from './heard-batches.ts';
+import { checkBatchSequence } from './heard-batches.ts';
 import { Booking, type PodAccount, type Span } from './pod-account.ts';
 
 /** What one pass of the aggregator has read about one worker. */
@@ -35,7 +35,7 @@ const skewMs = 5_000;
 export function bookWork(before: PodAccount, work: PodWork, books: Books): PodAccount {
   const { charges, nowMs } = books;
   const { running, ended } = work;
-  const { batches, gapEndMs, sureAtMs, ...heard } = hearBatches(work.before, work.batches, before.doubtedAtMs);
+  const { batches, gapEndMs, sureAtMs, ...heard } = checkBatchSequence(work.before, work.batches, before.doubtedAtMs);
   const last = batches.at(-1);
   const shiftMs = shiftOf(before, last, nowMs);
   const { heardUntilMs, mostMs } = reachOf(last);

@@ -4,7 +4,7 @@ import { rollCallTakesMs, type FollowedWorker } from '../attempts/fold/follow-wo
 import type { AttemptEventBatch } from '../attempts/note-batch.ts';
 
 /** The result of checking the batches that one pass has read from a worker. Times are by the worker's clock. */
-export interface HeardBatches {
+export interface BatchSequence {
   /** The batches, without those that were read before. */
   readonly batches: readonly AttemptEventBatch[];
   /** When the last batch that follows a gap was written. */
@@ -18,11 +18,11 @@ export interface HeardBatches {
   readonly sureAtMs: readonly number[];
 }
 
-export function hearBatches(
+export function checkBatchSequence(
   before: Pick<FollowedWorker, 'serial' | 'startedAtMs'> | undefined,
   all: readonly AttemptEventBatch[],
   doubtedBeforeAtMs: number | undefined,
-): HeardBatches {
+): BatchSequence {
   let { serial, startedAtMs } = before ?? { serial: 0, startedAtMs: 0 };
   let [gapEndMs, doubtedAtMs] = [-Infinity, doubtedBeforeAtMs];
   const [batches, sureAtMs] = [[] as AttemptEventBatch[], [] as number[]];

@@ -60,10 +60,10 @@ export function errbackArgs(
   context: Pick<SettleContext, 'arityOf'>,
 ): JsonText {
   if (errback.immutable) return errback.argsText;
-  const told = takesFailure(errback.task, context)
+  const failureArgs = takesFailure(errback.task, context)
     ? [requestText(failed), encodeException(raised.exception), stringifyJson(raised.traceback)]
     : [stringifyJson(failed.id)];
-  return told.reduceRight((rest, each) => prepend(each, rest), errback.argsText);
+  return failureArgs.reduceRight((rest, each) => prepend(each, rest), errback.argsText);
 }
 
 /**

@@ -23,7 +23,7 @@ const decoratorNames = ['queue', 'routing_key', 'exchange', 'priority', 'expires
 export const declaredNames = [...decoratorNames, routeAttribute] as const;
 
 /** Where clients send a task. */
-export interface ToldRoute {
+export interface ReportedRoute {
   readonly queue?: string;
   /** Neither the task nor a route names the queue: it is `task_default_queue`. */
   readonly isDefault?: boolean;
@@ -48,9 +48,9 @@ export function readDeclared(registered: unknown, conf: unknown): DeclaredOption
   return Object.fromEntries(
     lines.map((line) => {
       const [, task = line, attributes = ''] = withAttributes.exec(line) ?? [];
-      const [decorator = '', told] = ` ${attributes}`.split(new RegExp(` ${routeAttribute}=(.*)`, 's'));
+      const [decorator = '', reported] = ` ${attributes}`.split(new RegExp(` ${routeAttribute}=(.*)`, 's'));
       const { expires, ...own } = readOptions(decorator.trim());
-      const route = toldIn(told) ?? routeBySettings(task, own, { routes, queues });
+      const route = parseReportedRoute(reported) ?? routeBySettings(task, own, { routes, queues });
       return [task, { ...route, ...defined({ expires }) }];
     }),
   );
@@ -70,9 +70,9 @@ function readOptions(text: string): Fields {
   );
 }
 
-function toldIn(text: string | undefined): Fields | undefined {
-  const told = jsonIn(text);
-  return isFields(told) ? told : undefined;
+function parseReportedRoute(text: string | undefined): Fields | undefined {
+  const reported = jsonIn(text);
+  return isFields(reported) ? reported : undefined;
 }
 
 /** As in Celery, the task's own options take precedence over those of `task_routes`. */
@@ -80,7 +80,7 @@ function routeBySettings(
   task: string,
   own: Fields,
   { routes, queues }: { readonly routes: CeleryRoutes; readonly queues: AppQueues },
-): ToldRoute {
+): ReportedRoute {
   const options = { ...routeEntryFor(task, routes)?.options, ...own };
   const priority = typeof options['priority'] === 'number' ? options['priority'] : undefined;
   const found = destinationOf(options, queues);

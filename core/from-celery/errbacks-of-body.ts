@@ -27,9 +27,9 @@ export function errbacksOfBody(body: Element, { asCelery, copies }: Placing): re
   const found = foundIn(body, false, copies);
   if (!asCelery) return distinct(found.map(({ errback }) => errback));
   return found.map((each) => {
-    const told = toldOfBody(each);
-    copies.count([], JSON.stringify(told).length);
-    return told;
+    const withCall = withBodyCall(each);
+    copies.count([], JSON.stringify(withCall).length);
+    return withCall;
   });
 }
 
@@ -73,7 +73,7 @@ function foundInChain(steps: readonly Element[], isInGroup: boolean, copies: Err
  * Makes an errback receive the body's task as the failed call. The arguments of a sent canvas never refer to results,
  * so each is plain JSON text.
  */
-function toldOfBody({ errback, of, isInGroup }: Found): Element {
+function withBodyCall({ errback, of, isInGroup }: Found): Element {
   if (of.kind !== 'Task') return errback;
   const call = { task: of.task, args: of.args as readonly JsonText[], kwargs: of.kwargs as JsonText };
   const inPlaceOf = { ...defined({ id: of.sent?.id }), ...call, asChordError: !isInGroup };

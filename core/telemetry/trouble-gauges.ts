@@ -10,11 +10,11 @@ import type { SetGauge } from './cluster-gauges.ts';
 
 /** Covers the problems that have no gauge of their own. The objects may be from any namespace. */
 export function setTroubleGauges({ schedules = [], templates = [], pools = [] }: NamespaceSeen, set: SetGauge): void {
-  const tell = (kind: ResourceKind, { namespace, name }: Identity, troubles: readonly Trouble[]): void => {
+  const report = (kind: ResourceKind, { namespace, name }: Identity, troubles: readonly Trouble[]): void => {
     for (const { why } of troubles)
       set('arpeggio_trouble', { namespace, kind, name, cause: why.cause ?? 'Unknown' }, 1);
   };
-  for (const schedule of schedules) tell('CronWorkflow', schedule.metadata, scheduleTroubles(schedule));
-  for (const template of templates) tell('WorkflowTemplate', template.metadata, templateTroubles(template));
-  for (const pool of pools) tell('WorkerPool', pool.metadata, beatTroubles(pool));
+  for (const schedule of schedules) report('CronWorkflow', schedule.metadata, scheduleTroubles(schedule));
+  for (const template of templates) report('WorkflowTemplate', template.metadata, templateTroubles(template));
+  for (const pool of pools) report('WorkerPool', pool.metadata, beatTroubles(pool));
 }

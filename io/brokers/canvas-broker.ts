@@ -79,7 +79,7 @@ export interface CanvasBroker {
    */
   withdraw(queue: string, ids: ReadonlySet<string>, found?: (text: string) => void): Promise<ReadonlySet<string>>;
   /** Calls `revoked` with the ids of each `revoke` that a Celery client sends to the workers. Rejects if that is forbidden. */
-  hearRevokes(revoked: RevokeListener): Promise<void>;
+  subscribeToRevokes(revoked: RevokeListener): Promise<void>;
   /** Calls `revoked` with the ids that the workers already know to be revoked. Rejects if a worker does not reply. */
   revokedBefore(revoked: (ids: readonly string[]) => void): Promise<void>;
   /** The options with which Celery clients send each task, as workers reported them at most `maxAgeMs` ago. */

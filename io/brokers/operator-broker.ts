@@ -100,7 +100,7 @@ export interface OperatorBroker extends Pick<
    * Subscribes to the shutdowns of Celery workers, which then finish their running tasks but reply to no more requests.
    * Returns a function that unsubscribes.
    */
-  hearShutdowns(listener: ShutdownListener): () => void;
+  subscribeToShutdowns(listener: ShutdownListener): () => void;
   /** Whether a worker, named `<pod UID>.<n>`, has renewed its lease recently. */
   hasLease(incarnation: string): Promise<boolean>;
   /** Records why workers of this pod died. A worker reads the cause when it fails a task for killing its workers. */

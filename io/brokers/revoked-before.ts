@@ -15,15 +15,15 @@ export async function revokedBefore(
   revoked: (ids: readonly string[]) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const told = new Set<string>();
+  const reported = new Set<string>();
   for (let asked = 0; asked < mostQuestions; asked += 1) {
     const { heard, replies } = await questions.ask([{ method: 'revoked', arguments: {} }]);
     if (signal.aborted) return;
     const answers = replies.flat();
     const ids = answers.flatMap(({ answer }) => (Array.isArray(answer) ? (answer as readonly unknown[]) : []));
-    const news = new Set(ids.filter((id): id is string => typeof id === 'string' && !told.has(id)));
-    for (const id of news) told.add(id);
-    revoked([...news]);
+    const newIds = new Set(ids.filter((id): id is string => typeof id === 'string' && !reported.has(id)));
+    for (const id of newIds) reported.add(id);
+    revoked([...newIds]);
     if (answers.length >= heard) return;
   }
   throw new BrokerUnavailable(

@@ -77,7 +77,7 @@ export interface OperatorSchedule {
   /**
    * Calls `onRevoke` with each revoke, of any kind, that is sent to all workers. Returns a function that unsubscribes.
    */
-  hearRevokes(heard: (request: ControlRequest) => void): () => void;
+  subscribeToRevokes(onRevoke: (request: ControlRequest) => void): () => void;
   /**
    * Stores such a revoke. Scheduled and parked messages with its ids go to a worker immediately, which discards them.
    */

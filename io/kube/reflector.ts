@@ -58,7 +58,7 @@ export class Reflector<T extends KubeObject> {
   readonly #lag: WatchLag;
   readonly #listeners = new Set<(change: Change<T>) => void>();
   readonly #listenersToAll = new Set<(change: Change<T>) => void>();
-  #isHeard: ((namespace: string) => boolean) | undefined;
+  #namespaceFilter: ((namespace: string) => boolean) | undefined;
   readonly #unsynced = new Set<string | undefined>();
   readonly #unavailable = new Map<string | undefined, string>();
   readonly #synced = Promise.withResolvers<undefined>();
@@ -123,7 +123,7 @@ export class Reflector<T extends KubeObject> {
   /** Adds a listener and reports all known objects to it at once. The returned function removes the listener. */
   subscribe(listener: (change: Change<T>) => void): () => void {
     this.#listeners.add(listener);
-    this.#tell(this.#heard(this.list().map(asNew)), listener);
+    this.#notify(this.#filtered(this.list().map(asNew)), listener);
     return () => this.#listeners.delete(listener);
   }
 
@@ -131,27 +131,27 @@ export class Reflector<T extends KubeObject> {
    * From now on, notifies listeners only of objects in the namespaces that the filter accepts. Reads still find all
    * objects.
    */
-  limitListeners(isHeard: (namespace: string) => boolean): void {
-    this.#isHeard = isHeard;
+  limitListeners(isIncluded: (namespace: string) => boolean): void {
+    this.#namespaceFilter = isIncluded;
   }
 
   /** Like `subscribe`, but ignores the namespace filter, and cannot be unsubscribed. */
   subscribeToAll(listener: (change: Change<T>) => void): void {
     this.#listenersToAll.add(listener);
-    this.#tell(this.list().map(asNew), listener);
+    this.#notify(this.list().map(asNew), listener);
   }
 
   /** Reports the objects of these namespaces to the listeners as new, for use after the filter has been widened. */
   retell(namespaces: ReadonlySet<string>): void {
     const objects = this.list().filter(({ metadata }) => namespaces.has(metadata.namespace ?? ''));
-    for (const listener of this.#listeners) this.#tell(objects.map(asNew), listener);
+    for (const listener of this.#listeners) this.#notify(objects.map(asNew), listener);
   }
 
   /** Stores the response to our own change of a known object, so that the next read of the cache includes it. */
   adopt(object: T): void {
     const changes = this.#store.adopt(this.#refined(object));
     this.#lag.wrote(object, changes.length > 0);
-    this.#tellAll(changes);
+    this.#notifyAll(changes);
   }
 
   /** Runs until the signal aborts. */
@@ -176,7 +176,7 @@ export class Reflector<T extends KubeObject> {
 
   async #list(namespace: string | undefined, signal: AbortSignal): Promise<string> {
     const list = await this.#read(this.#options.client, namespace, signal);
-    this.#tellAll(this.#store.replace(list.objects, namespace));
+    this.#notifyAll(this.#store.replace(list.objects, namespace));
     this.#reached(namespace, list.resourceVersion);
     this.#unavailable.delete(namespace);
     this.#markSynced(namespace);
@@ -198,7 +198,7 @@ export class Reflector<T extends KubeObject> {
       log.warn({ resource: scope.resource.plural, namespace, why }, 'going on without a resource');
     this.#unavailable.set(namespace, why);
     position.version = undefined;
-    this.#tellAll(this.#store.replace([], namespace));
+    this.#notifyAll(this.#store.replace([], namespace));
     this.#markSynced(namespace);
     await rest(this.#timers, unavailableAgainMs, signal).catch(() => undefined);
   }
@@ -219,7 +219,7 @@ export class Reflector<T extends KubeObject> {
         signal: AbortSignal.any([signal, silence.signal]),
       });
       for await (const event of events) {
-        silence.heard();
+        silence.reset();
         this.#take(event, position);
         this.#reached(namespace, position.version);
       }
@@ -243,11 +243,11 @@ export class Reflector<T extends KubeObject> {
         return;
       case 'Reported':
         position.version = event.object.metadata.resourceVersion;
-        this.#tellAll(this.#store.put(this.#refined(event.object)));
+        this.#notifyAll(this.#store.put(this.#refined(event.object)));
         return;
       case 'Deleted':
         position.version = event.object.metadata.resourceVersion;
-        this.#tellAll(this.#store.remove(event.object));
+        this.#notifyAll(this.#store.remove(event.object));
     }
   }
 
@@ -280,18 +280,18 @@ export class Reflector<T extends KubeObject> {
     return { ...this.#options.scope, ...(namespace === undefined ? {} : { namespace }) };
   }
 
-  #tellAll(changes: readonly Change<T>[]): void {
-    for (const listener of this.#listenersToAll) this.#tell(changes, listener);
-    const heard = this.#heard(changes);
-    for (const listener of this.#listeners) this.#tell(heard, listener);
+  #notifyAll(changes: readonly Change<T>[]): void {
+    for (const listener of this.#listenersToAll) this.#notify(changes, listener);
+    const filtered = this.#filtered(changes);
+    for (const listener of this.#listeners) this.#notify(filtered, listener);
   }
 
-  #heard(changes: readonly Change<T>[]): readonly Change<T>[] {
-    const isHeard = this.#isHeard;
-    return isHeard === undefined ? changes : changes.filter(({ key }) => isHeard(nameOf(key).namespace));
+  #filtered(changes: readonly Change<T>[]): readonly Change<T>[] {
+    const isIncluded = this.#namespaceFilter;
+    return isIncluded === undefined ? changes : changes.filter(({ key }) => isIncluded(nameOf(key).namespace));
   }
 
-  #tell(changes: readonly Change<T>[], listener: (change: Change<T>) => void): void {
+  #notify(changes: readonly Change<T>[], listener: (change: Change<T>) => void): void {
     for (const change of changes) {
       try {
         listener(change);

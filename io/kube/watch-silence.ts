@@ -4,19 +4,19 @@ import type { Timers } from '#core/base/timers.ts';
 
 export interface WatchSilence {
   readonly signal: AbortSignal;
-  readonly heard: () => void;
+  readonly reset: () => void;
   readonly stop: () => void;
 }
 
 /** Starts a watchdog, whose signal aborts when it was not reset for `inactivityMs`. */
 export function watchSilence(timers: Timers, inactivityMs: number): WatchSilence {
   const controller = new AbortController();
-  let heardAtMs = timers.nowMs();
+  let resetAtMs = timers.nowMs();
   const look = (): void => {
-    const leftMs = heardAtMs + inactivityMs - timers.nowMs();
+    const leftMs = resetAtMs + inactivityMs - timers.nowMs();
     if (leftMs > 0) stop = timers.after(leftMs, look);
     else controller.abort(new Error(`the watch was silent for ${String(inactivityMs)} ms`));
   };
   let stop = timers.after(inactivityMs, look);
-  return { signal: controller.signal, heard: () => void (heardAtMs = timers.nowMs()), stop: () => stop() };
+  return { signal: controller.signal, reset: () => void (resetAtMs = timers.nowMs()), stop: () => stop() };
 }

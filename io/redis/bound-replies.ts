@@ -18,7 +18,7 @@ export function boundReplies(client: Redis, mostBytes: number): void {
     bytes = 0;
   };
   // A listener for `message` would make the client turn every message into text.
-  for (const heard of ['messageBuffer', 'pmessageBuffer']) client.on(heard, begin);
+  for (const event of ['messageBuffer', 'pmessageBuffer']) client.on(event, begin);
   client.on('connect', () => {
     begin();
     const { stream } = client;

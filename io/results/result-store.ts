@@ -33,7 +33,7 @@ export const tailBytes = 512;
 
 export interface ResultListener {
   /** Called when a result was stored. This is only a hint: calls may be missing, repeated or late. */
-  heard(id: string, text: string): void;
+  onResult(id: string, text: string): void;
   /**
    * Called at the start and after every reconnect: results may have been missed, so the caller has to poll for them.
    */
@@ -97,5 +97,5 @@ export interface ResultStore {
    */
   openParts?(ids: readonly string[]): Promise<readonly ReadonlyMap<string, string>[]>;
   /** Subscribes to results. The subscription is active from the first call of `listener.missed`. */
-  hear(listener: ResultListener, options?: HearingOptions): Hearing;
+  subscribe(listener: ResultListener, options?: HearingOptions): Hearing;
 }

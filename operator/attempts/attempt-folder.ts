@@ -118,8 +118,8 @@ export class AttemptFolder {
     for (const namespace of new Set(users.map(({ ref }) => ref.namespace))) {
       const workers = await this.#workersOf(namespace, users);
       if (workers.some((worker) => this.#judge(namespace, users, worker) !== undefined)) swept.push(namespace);
-      const heard = new Set(workers.map(({ podUid }) => podUid));
-      const unheard = this.#options.observed.leasesOf(namespace, users).filter(({ podUid }) => !heard.has(podUid));
+      const reporting = new Set(workers.map(({ podUid }) => podUid));
+      const unheard = this.#options.observed.leasesOf(namespace, users).filter(({ podUid }) => !reporting.has(podUid));
       const mute = this.#mute.get(namespace) ?? new MuteWorkers();
       this.#mute.set(namespace, mute);
       const sinceMs = mute.look(unheard, nowMs);

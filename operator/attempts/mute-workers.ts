@@ -4,7 +4,7 @@
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 
 /** A worker that reports its attempts has written an event within this time. */
-const heardWithinMs = 20_000;
+const reportsWithinMs = 20_000;
 
 /** One instance serves one namespace. */
 export class MuteWorkers {
@@ -23,7 +23,7 @@ export class MuteWorkers {
       const [{ podUid }, ended] = [lease, endedAt(lease)];
       const known = before.get(podUid) ?? { ended, sinceMs: undefined };
       const sinceMs = known.sinceMs ?? (hasWorked(lease, known.ended) ? nowMs : undefined);
-      const isOverdue = sinceMs !== undefined && nowMs - sinceMs >= heardWithinMs;
+      const isOverdue = sinceMs !== undefined && nowMs - sinceMs >= reportsWithinMs;
       if (isOverdue) overdue.push(sinceMs);
       this.#seen.set(podUid, { ended, sinceMs: isOverdue ? undefined : sinceMs });
     }

@@ -118,8 +118,8 @@ function judgeWork(message: string, facts: TaskQueueFacts): Verdict {
   if (brokenPool !== undefined)
     return { type: 'Ready', status: 'True', reason: 'WorkerPoolStuck', message: `${message}; ${brokenPool}` };
   if (trouble !== undefined) {
-    const told = `${message}, and their large results nowhere: ${trouble}`;
-    return { type: 'Ready', status: 'True', reason: 'ValueStoreUnavailable', message: told };
+    const fullMessage = `${message}, and their large results nowhere: ${trouble}`;
+    return { type: 'Ready', status: 'True', reason: 'ValueStoreUnavailable', message: fullMessage };
   }
   if (!facts.isUnserved) return { type: 'Ready', status: 'True', reason: 'Ready', message };
   const wait = 'messages wait that nobody has taken for 10 s, and no WorkerPool serves the queue (a Celery worker may)';

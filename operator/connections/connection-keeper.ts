@@ -190,9 +190,9 @@ export class ConnectionKeeper {
 
   #enter(next: ConnectionState): void {
     if (this.#stopped.signal.aborted) return;
-    const isNews = !isSame(next, this.#state) || hasReserve(next) !== hasReserve(this.#state);
+    const hasChanged = !isSame(next, this.#state) || hasReserve(next) !== hasReserve(this.#state);
     this.#state = next;
-    if (!isNews) return;
+    if (!hasChanged) return;
     const { reason, message } = troubleOf(next) ?? {};
     this.#options.log.info({ ...this.ref, ...defined({ reason, message }) }, `connection ${next.state}`);
     this.#onChange();

@@ -17,12 +17,12 @@ export interface DepthQuestion extends DepthsWanted {
 /** Reads everything or rejects, so that a reading is never incomplete. */
 export type DepthReader = (connection: OpenConnection, question: DepthQuestion) => Promise<DepthReading>;
 
-export const readFromBroker: DepthReader = async ({ broker, results, settings }, { queues, podUids, held: told }) => {
+export const readFromBroker: DepthReader = async ({ broker, results, settings }, { queues, podUids, held: heldByEngine }) => {
   const [depths, held] = await Promise.all([
     broker.readDepths({ queues, podUids }),
-    told === undefined
+    heldByEngine === undefined
       ? readHeld(results, settings.resultKeyPrefix, queues)
-      : new Map(queues.map((queue) => [queue, told.get(queue) ?? 0])),
+      : new Map(queues.map((queue) => [queue, heldByEngine.get(queue) ?? 0])),
   ]);
   return { ...depths, held };
 };

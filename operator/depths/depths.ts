@@ -32,11 +32,11 @@ export class Depths {
     const before = this.#readings.get(key);
     if (reading !== undefined) {
       this.#readings.set(key, reading);
-      this.#tell({ ref, reading, queues: changedQueues(before, reading), podUids: changedPods(before, reading) });
+      this.#notify({ ref, reading, queues: changedQueues(before, reading), podUids: changedPods(before, reading) });
     } else if (before !== undefined) {
       this.#readings.delete(key);
       const podUids = new Set(before.leases.map(({ podUid }) => podUid));
-      this.#tell({ ref, queues: new Set(before.waiting.keys()), podUids });
+      this.#notify({ ref, queues: new Set(before.waiting.keys()), podUids });
     }
   }
 
@@ -45,7 +45,7 @@ export class Depths {
     return () => this.#listeners.delete(listener);
   }
 
-  #tell(change: DepthChange): void {
+  #notify(change: DepthChange): void {
     for (const listener of this.#listeners) listener(change);
   }
 }

@@ -57,8 +57,8 @@ export class LiveCapacity {
   #capacityOf(pool: WorkerPool, leases: ReadonlyMap<string, number>): number {
     const { deployments, pods } = this.#options.reflectors;
     const key = keyOf(pool);
-    const told = pods.group(key).reduce((sum, { metadata }) => sum + (leases.get(metadata.uid ?? '') ?? 0), 0);
+    const reportedSlots = pods.group(key).reduce((sum, { metadata }) => sum + (leases.get(metadata.uid ?? '') ?? 0), 0);
     const ready = deployments.get(key)?.status?.readyReplicas ?? 0;
-    return Math.max(told, ready * pool.spec.concurrency);
+    return Math.max(reportedSlots, ready * pool.spec.concurrency);
   }
 }

@@ -91,15 +91,15 @@ export class StalledQueues {
   }
 
   #judge(wait: Wait | undefined, known: Wait | undefined, count: number): void {
-    if (known?.isStalled === true && wait !== known) this.#tell(known);
+    if (known?.isStalled === true && wait !== known) this.#notify(known);
     if (wait === undefined) return;
     wait.waiting = count;
     if (wait.isStalled || this.#nowMs() - wait.sinceMs < stalledAfterMs) return;
     wait.isStalled = true;
-    this.#tell(wait);
+    this.#notify(wait);
   }
 
-  #tell(queue: StalledQueue): void {
+  #notify(queue: StalledQueue): void {
     this.#stalledIn.delete(queue.ref.namespace);
     for (const listener of this.#listeners) listener(queue);
   }

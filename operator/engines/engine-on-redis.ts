@@ -65,8 +65,8 @@ export function engineOnRedis(
     cache: { ...cacheOnRedis(connection, options.cacheConfig), images: options.imagesIn?.(connection.ref.namespace) },
     broker: {
       ...broker,
-      hearShutdowns: (listener) =>
-        broker.hearShutdowns({ ...listener, refused: (message) => log.warn({ ...connection.ref }, message) }),
+      subscribeToShutdowns: (listener) =>
+        broker.subscribeToShutdowns({ ...listener, refused: (message) => log.warn({ ...connection.ref }, message) }),
     },
     clock: systemClock,
     log: logOf(connection, log),

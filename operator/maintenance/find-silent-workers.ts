@@ -16,7 +16,7 @@ const leaseMs = 10_000;
 /**
  * How long a worker must be unresponsive before it is reported. A container that restarts is unresponsive for a moment.
  */
-const toldAfterMs = 15_000;
+const reportAfterMs = 15_000;
 /** How long a worker and its node must both be unresponsive before the messages are requeued. */
 const givenUpAfterMs = 60_000;
 const lookEveryMs = 5_000;
@@ -49,7 +49,7 @@ export const findSilentWorkers: Job = (deps) => ({
         lookedAtMs: -Infinity,
       };
       watches.set(uid, watch);
-      if (nowMs - watch.sinceMs < toldAfterMs || nowMs - watch.lookedAtMs < lookEveryMs) return;
+      if (nowMs - watch.sinceMs < reportAfterMs || nowMs - watch.lookedAtMs < lookEveryMs) return;
       watch.lookedAtMs = nowMs;
       const message = 'could not find out about a silent worker; trying again';
       void scope.attempt({ message, about: podLocationOf(pod) }, async () => {

@@ -36,7 +36,7 @@ export const storeRevokes: Job = ({ nowMs }) => ({
     return {
       see: ({ reading }) => {
         if (reading?.schedule === undefined) return;
-        stopListening ??= schedule.hearRevokes((request) => void attempt(failures.store, () => store(request)));
+        stopListening ??= schedule.subscribeToRevokes((request) => void attempt(failures.store, () => store(request)));
         if (nowMs() >= expireAtMs) void attempt(failures.expire, () => expire(reading));
       },
       close: () => stopListening?.(),

@@ -23,10 +23,10 @@ export class AskedPools {
     }
     const end = (): void => {
       this.#wishes.delete(key);
-      this.#tell(key);
+      this.#notify(key);
     };
     this.#wishes.set(key, setTimeout(end, wishMs).unref());
-    this.#tell(key);
+    this.#notify(key);
   }
 
   /** Calls the listener with the key of a pool when its request starts or expires. */
@@ -35,7 +35,7 @@ export class AskedPools {
     return () => this.#listeners.delete(listener);
   }
 
-  #tell(key: string): void {
+  #notify(key: string): void {
     for (const listener of this.#listeners) listener(key);
   }
 }

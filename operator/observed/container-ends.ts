@@ -87,9 +87,9 @@ const disruptions: ReadonlyMap<string | undefined, (node: string, said: string) 
 
 function disruptionOf(pod: Pod): DeathCause | undefined {
   const { status = {} } = pod;
-  const told = disruptions.has(status.reason) ? status : targetOf(pod);
-  if (told !== status && wentWithNode(pod)) return `${nodeOf(pod)} was lost`;
-  return disruptions.get(told?.reason)?.(nodeOf(pod), firstSentenceOf(told?.message));
+  const source = disruptions.has(status.reason) ? status : targetOf(pod);
+  if (source !== status && wentWithNode(pod)) return `${nodeOf(pod)} was lost`;
+  return disruptions.get(source?.reason)?.(nodeOf(pod), firstSentenceOf(source?.message));
 }
 
 /** A node whose kubelet has reported the container's termination is not lost, whatever taint it has. */

@@ -20,12 +20,12 @@ export class EndedContainers {
   readonly close: () => void;
 
   /** `onChange` is not called for the terminations that the pods already show at the start. */
-  constructor(pods: Reflectors['pods'], onNews: (podUid: string, namespace: string) => void = () => undefined) {
+  constructor(pods: Reflectors['pods'], onChange: (podUid: string, namespace: string) => void = () => undefined) {
     for (const pod of pods.list()) this.#see(pod, false);
     this.close = pods.subscribe(({ object, previous }) => {
       const pod = object ?? previous;
       if (pod !== undefined && this.#see(pod, object === undefined))
-        onNews(pod.metadata.uid ?? '', pod.metadata.namespace ?? '');
+        onChange(pod.metadata.uid ?? '', pod.metadata.namespace ?? '');
     });
   }
 

@@ -57,8 +57,8 @@ export class Listening {
   }
 
   begin(): void {
-    this.#hearing = this.#ports.results.hear({
-      heard: (id, text) => this.#hear(id, text),
+    this.#hearing = this.#ports.results.subscribe({
+      onResult: (id, text) => this.#onResult(id, text),
       missed: () => void this.#sweep.run({ everything: true }),
     });
     this.#stopWatching = this.#ports.store.watchServer(() => void this.#sweepOnce({ everything: true }));
@@ -102,10 +102,10 @@ export class Listening {
   }
 
   /** Handles an announced result. If it does not fit into the inbox budget, a sweep finds it later. */
-  #hear(id: string, text: string): void {
+  #onResult(id: string, text: string): void {
     if (!this.#options.drivers.has(decodeTaskId(id)?.run48 ?? ''))
       for (const listener of this.#unknownListeners) listener(id);
-    else if (!this.room.isFull && this.#sweep.mayFetch(text.length)) this.#holders.hear(id, text);
+    else if (!this.room.isFull && this.#sweep.mayFetch(text.length)) this.#holders.receive(id, text);
     else this.sweepSoon();
   }
 

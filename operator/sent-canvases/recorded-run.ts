@@ -117,7 +117,7 @@ function observationsOf(record: RunRecord, textOf: (id: string) => string, maxBy
       : undefined;
     const event = decodeAttemptEvent(textOf(attemptEventIdOf(record, each)));
     const seen = result === undefined ? [] : [{ ...defined({ worker: event?.worker }), ...result.observation }];
-    const hasEnded = seen.some((news) => news.seen === 'Succeeded' || news.seen === 'Failed');
+    const hasEnded = seen.some((observation) => observation.seen === 'Succeeded' || observation.seen === 'Failed');
     // An end event is ignored: it may be older than the result, and the engine compares the two itself.
     if (hasEnded || event === undefined || !goesOn(event)) return seen;
     return [

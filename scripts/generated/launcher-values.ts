@@ -184,7 +184,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     PART_RAN_SUFFIX: partRanSuffix,
     NOTE_KEPT_MS: keptMs,
     NOTE_BATCH_MS: eventTimes.batchMs,
-    TELL_BEGUN_AFTER_MS: eventTimes.tellBegunAfterMs,
+    TELL_BEGUN_AFTER_MS: eventTimes.reportBegunAfterMs,
     REPEAT_BEGUN_MS: eventTimes.repeatBegunMs,
     MOST_ERROR_CHARACTERS: eventLimits.errorCharacters,
     ROLL_CALL_MS: eventTimes.rollCallMs,

@@ -95,7 +95,7 @@ class BrokerTransport implements Transport {
   async revoke(id: string, terminate: boolean): Promise<void> {
     await this.#direct.cancel(id);
     await this.#brokerRedis.explained(this.#broker.revoke(new Set([id]), terminate));
-    await this.#rabbit?.tell(revokeRequest([id], terminate));
+    await this.#rabbit?.broadcast(revokeRequest([id], terminate));
   }
 
   async revokeUnique(id: string): Promise<void> {

@@ -34,9 +34,9 @@ export class RabbitSender {
     return fate === 'Taken';
   }
 
-  tell(request: ControlRequest): Promise<void> {
+  broadcast(request: ControlRequest): Promise<void> {
     this.#control ??= new RabbitQuestions({ transport: this.#transport, workers: noWorkers });
-    return this.#control.tell(request);
+    return this.#control.broadcast(request);
   }
 
   async check(): Promise<void> {

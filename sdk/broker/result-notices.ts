@@ -31,12 +31,12 @@ export class ResultNotices {
 
   close(): void {
     this.#subscriber?.disconnect();
-    for (const channel of this.#listeners.keys()) this.#tell(channel);
+    for (const channel of this.#listeners.keys()) this.#notify(channel);
   }
 
   #openSubscriber(): Redis {
     const subscriber = this.#open();
-    subscriber.on('messageBuffer', (channel: Buffer) => this.#tell(channel.toString()));
+    subscriber.on('messageBuffer', (channel: Buffer) => this.#notify(channel.toString()));
     subscriber.on('ready', () => {
       for (const channel of this.#listeners.keys()) this.#changes.add(channel);
     });
@@ -55,10 +55,10 @@ export class ResultNotices {
     if (left.length > 0) subscriber.unsubscribe(...left).catch(() => undefined);
     if (wanted.length === 0) return;
     await subscriber.subscribe(...wanted).catch(() => undefined);
-    for (const channel of wanted) this.#tell(channel);
+    for (const channel of wanted) this.#notify(channel);
   }
 
-  #tell(channel: string): void {
+  #notify(channel: string): void {
     for (const changed of this.#listeners.get(channel) ?? []) changed();
   }
 }

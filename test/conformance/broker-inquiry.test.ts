@@ -7,7 +7,7 @@ import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisCanvases } from '#io/brokers/redis/redis-canvases.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
-import { hearShutdownNotices } from '#io/brokers/redis/redis-shutdown-notices.ts';
+import { subscribeToShutdownNotices } from '#io/brokers/redis/redis-shutdown-notices.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -231,7 +231,7 @@ describe('a worker that says that it leaves', () => {
     const left: string[] = [];
     const missed = vi.fn();
     const listener = { left: (nodename: string) => left.push(nodename), missed, refused: () => undefined };
-    const stop = hearShutdownNotices({ openSubscriber: () => client(), db: 0, prefix, ...listener });
+    const stop = subscribeToShutdownNotices({ openSubscriber: () => client(), db: 0, prefix, ...listener });
     const listeners = async (): Promise<unknown> => (await own.pubsub('NUMSUB', channel))[1];
     await expect.poll(listeners).toBe(1);
     await expect.poll(() => missed.mock.calls.length).toBe(1);
@@ -252,7 +252,7 @@ describe('a worker that says that it leaves', () => {
     const refused = vi.fn();
     const missed = vi.fn();
     const options = { db: 0, prefix: '', left: () => undefined, missed, refused };
-    const stop = hearShutdownNotices({ ...options, openSubscriber: () => client('deaf:secret') });
+    const stop = subscribeToShutdownNotices({ ...options, openSubscriber: () => client('deaf:secret') });
     await expect.poll(() => refused.mock.calls).toHaveLength(1);
     expect(missed).not.toHaveBeenCalled();
     expect(refused.mock.calls[0]).toEqual([expect.stringContaining('&/0.celeryev/worker.offline')]);
@@ -263,7 +263,7 @@ describe('a worker that says that it leaves', () => {
 test('an operator that listens for revoked canvases is no worker', async () => {
   const canvases = new RedisCanvases({ client: client(), openSubscriber: () => client(), db: 0, prefix: 'listened:' });
   const revoked: string[] = [];
-  await canvases.hearRevokes((ids) => revoked.push(...ids));
+  await canvases.subscribeToRevokes((ids) => revoked.push(...ids));
   const { broker, consume } = onRedis('listened:');
   expect(whyNot(await broker.ask(new Set(['gone'])))).toBe('no worker hears remote control at present');
   const worker = await consume('pod');

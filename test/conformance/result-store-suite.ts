@@ -138,7 +138,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       const store = await open();
       const heard: [string, string][] = [];
       let ready = false;
-      const hearing = store.hear({ heard: (...what) => heard.push(what), missed: () => (ready = true) });
+      const hearing = store.subscribe({ onResult: (...what) => heard.push(what), missed: () => (ready = true) });
       await until(() => ready);
       const [first, second] = [newId(), newId()];
       await store.store([{ id: first, text: meta('SUCCESS', '1') }]);
@@ -158,7 +158,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       await store.store([{ id, text: meta('SUCCESS', '1') }]);
       const heard: string[] = [];
       let ready = false;
-      const hearing = store.hear({ heard: (which) => heard.push(which), missed: () => (ready = true) });
+      const hearing = store.subscribe({ onResult: (which) => heard.push(which), missed: () => (ready = true) });
       await until(() => ready);
       await store.store([{ id, text: meta('FAILURE', '2') }]);
       await store.store([{ id: marker, text: meta('SUCCESS', '1') }]);

@@ -58,7 +58,7 @@ describe("Celery's keys", () => {
     const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: 'ns:' });
     const heard: string[] = [];
     const first = Promise.withResolvers<undefined>();
-    const hearing = store.hear({ heard: (id) => heard.push(id), missed: () => first.resolve(undefined) });
+    const hearing = store.subscribe({ onResult: (id) => heard.push(id), missed: () => first.resolve(undefined) });
     await first.promise;
     const [id, next, text] = [newId(), newId(), '{"status": "SUCCESS", "result": 1}'];
     await store.store([{ id, text: '{"status": "STARTED", "result": 1}' }]);
@@ -86,7 +86,7 @@ describe("Celery's keys", () => {
     const store = new RedisResultStore({ client: narrow(), openSubscriber: narrow, prefix: 'ns:' });
     const heard = Promise.withResolvers<string>();
     const ready = Promise.withResolvers<undefined>();
-    const hearing = store.hear({ heard: heard.resolve, missed: () => ready.resolve(undefined) });
+    const hearing = store.subscribe({ onResult: heard.resolve, missed: () => ready.resolve(undefined) });
     await ready.promise;
     const [id, text] = [newId(), '{"status": "SUCCESS", "result": 1}'];
     await store.store([{ id, text, isForWorkers: true }]);
@@ -113,8 +113,8 @@ describe("Celery's keys", () => {
     const first = Promise.withResolvers<undefined>();
     const second = Promise.withResolvers<undefined>();
     const third = Promise.withResolvers<undefined>();
-    const hearing = store.hear({
-      heard: (id) => {
+    const hearing = store.subscribe({
+      onResult: (id) => {
         heard.push(id);
         third.resolve(undefined);
       },

@@ -182,13 +182,13 @@ test('a store in memory tells what it is made to tell, and holds again what it h
   expect(store.held(run.uid, run.run48, 'q')).toBe(3);
   store.revert(then);
   expect(onChanged).not.toHaveBeenCalled();
-  store.tellChanged();
+  store.notifyServerChanged();
   expect(onChanged).toHaveBeenCalledTimes(1);
   expect([await store.revisions([run]), store.held(run.uid, run.run48, 'q')]).toEqual([[1], 2]);
   store.revert();
   expect([await store.revisions([run]), await store.takeShard(0xab)]).toEqual([[undefined], 1]);
   stop();
-  store.tellChanged();
+  store.notifyServerChanged();
   expect(onChanged).toHaveBeenCalledTimes(1);
 });
 

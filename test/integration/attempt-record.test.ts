@@ -31,7 +31,7 @@ async function recordIn(client: Redis): Promise<readonly AttemptEvent[]> {
 }
 
 function stateOf({ driver: { run } }: RunningWorkflow): string | undefined {
-  return summarise(run.identity, run.view, run.told.bySlot).steps.find(({ task }) => task !== undefined)?.state;
+  return summarise(run.identity, run.view, run.taskReports.bySlot).steps.find(({ task }) => task !== undefined)?.state;
 }
 
 function isAlive(pid: string | undefined): boolean {

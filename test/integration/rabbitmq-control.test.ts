@@ -62,7 +62,7 @@ with app.connection_for_read() as connection:
 
 test('the operator finds, revokes and misses tasks of Celery workers, and hears who leaves', async () => {
   const left = vi.fn();
-  workers.hearShutdowns({ left, missed: () => undefined });
+  workers.subscribeToShutdowns({ left, missed: () => undefined });
   await redis.client().zadd(keys.marked, 1, 'cancelled before');
   const env = {
     CELERY_BROKER_READ_URL: rabbit.url,
@@ -91,7 +91,7 @@ test('a canvas waits at RabbitMQ until it is removed, and a revoke of its client
   const options = { transport, questions: workers.questions, client: redis.client(), prefix: 'books:' };
   const [first, second] = [new RabbitCanvases(options), new RabbitCanvases(options)];
   const revoked = vi.fn();
-  await first.hearRevokes(revoked);
+  await first.subscribeToRevokes(revoked);
   expect(await first.oldest('canvases', 8)).toEqual([]);
   const send = (id: string): string =>
     `app.send_task('arpeggio.run', [app.signature('add')], task_id='${id}', queue='canvases')`;

@@ -72,7 +72,7 @@ describe('an id that the client gave', () => {
       ['b', 'a', 'a'],
       ['d', 'a', 'b'],
     ]);
-    const { steps } = summarise(driver.run.identity, driver.run.view, driver.run.told.bySlot);
+    const { steps } = summarise(driver.run.identity, driver.run.view, driver.run.taskReports.bySlot);
     expect(steps.flatMap(({ taskId }) => taskId ?? [])).toEqual(['a', 'b', 'c', 'd']);
   });
 

@@ -124,7 +124,7 @@ describe('results that vanish alone, while the head stands and the operator live
     const deaf = {
       glance: (asked: readonly string[]) => results.glance(asked),
       read: (asked: readonly string[]) => results.read(asked),
-      hear: (listener: Parameters<typeof results.hear>[0]) => results.hear(listener),
+      hear: (listener: Parameters<typeof results.subscribe>[0]) => results.subscribe(listener),
       store: () => Promise.reject(new Error('away')),
       forget: (asked: readonly string[]) => results.forget(asked),
     };

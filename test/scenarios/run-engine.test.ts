@@ -68,7 +68,7 @@ describe('a run', () => {
       store: world.results.store.bind(world.results),
       read: world.results.read.bind(world.results),
       glance: world.results.glance.bind(world.results),
-      hear: deaf.hear.bind(deaf),
+      hear: deaf.subscribe.bind(deaf),
     });
     const driver = await world.begin(await world.engine({ results }), chain);
     for (let i = 0; i < 3; i += 1) {
@@ -95,7 +95,7 @@ describe('a run', () => {
       store: world.results.store.bind(world.results),
       read,
       glance: world.results.glance.bind(world.results),
-      hear: world.results.hear.bind(world.results),
+      hear: world.results.subscribe.bind(world.results),
     });
     const driver = await world.begin(await world.engine({ results }), canvas);
     await world.clock.turn(6_000);

@@ -101,7 +101,7 @@ export class RunWorld {
           return Promise.resolve();
         },
         ask: (ids) => Promise.resolve(this.census(ids)),
-        hearShutdowns: ({ left, missed }) => {
+        subscribeToShutdowns: ({ left, missed }) => {
           this.leaves = left;
           missed();
           return () => (this.leaves = () => undefined);

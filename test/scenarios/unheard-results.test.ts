@@ -22,7 +22,7 @@ function watched(world: RunWorld): { readonly results: MemoryResultStore; readon
   const results = Object.create(world.results) as MemoryResultStore;
   results.store = world.results.store.bind(world.results);
   results.glance = world.results.glance.bind(world.results);
-  results.hear = world.results.hear.bind(world.results);
+  results.subscribe = world.results.subscribe.bind(world.results);
   results.read = async (ids) => {
     const texts = await world.results.read(ids);
     for (const text of texts) if (text !== undefined) read.push(text.length);

@@ -134,12 +134,12 @@ export class CeleryWorkflows {
       },
       broker: {
         ...broker,
-        hearShutdowns: (listener) => {
+        subscribeToShutdowns: (listener) => {
           const missed = (): void => {
             listener.missed();
             hearsShutdowns.resolve(undefined);
           };
-          return broker.hearShutdowns({ ...listener, missed, refused: (message) => console.warn(message) });
+          return broker.subscribeToShutdowns({ ...listener, missed, refused: (message) => console.warn(message) });
         },
       },
       clock: systemClock,
@@ -256,7 +256,7 @@ export class CeleryWorkflows {
       result: stored.value.resultText,
       resultId,
       states: Array.from({ length: slotCount(plan, state.maps) }, (_, at) => evaluation.states[at] ?? ''),
-      summary: summarise(run.identity, run.view, run.told.bySlot),
+      summary: summarise(run.identity, run.view, run.taskReports.bySlot),
       plan,
     };
   }

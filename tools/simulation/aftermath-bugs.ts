@@ -26,18 +26,18 @@ function troubledAtFirst(kind: FaultKind): SeedOptions {
 }
 
 function deafAfterReconnect(ports: RunPorts): RunPorts {
-  const hear: ResultStore['hear'] = (listener, options) => {
+  const hear: ResultStore['subscribe'] = (listener, options) => {
     let connects = 0;
     const heard = (id: string, text: string): void => {
-      if (connects === 1) listener.heard(id, text);
+      if (connects === 1) listener.onResult(id, text);
     };
     const missed = (): void => {
       connects += 1;
       listener.missed();
     };
-    return ports.results.hear({ heard, missed }, options);
+    return ports.results.subscribe({ onResult: heard, missed }, options);
   };
-  return { ...ports, results: { ...ports.results, hear } };
+  return { ...ports, results: { ...ports.results, subscribe: hear } };
 }
 
 function waryAfterFailure(ports: RunPorts): RunPorts {

@@ -121,7 +121,7 @@ function resultsWith(ports: RunPorts, changes: Partial<ResultStore>): RunPorts {
     read: (ids) => results.read(ids),
     glance: (ids) => results.glance(ids),
     forget: (ids, options) => results.forget(ids, options),
-    hear: (listener, options) => results.hear(listener, options),
+    subscribe: (listener, options) => results.subscribe(listener, options),
     ...changes,
   };
   return { ...ports, results: all };
@@ -132,8 +132,8 @@ function hearing(listener: ResultListener, repeated: (id: string, text: string) 
   const heard = new Set<string>();
   return {
     missed: () => listener.missed(),
-    heard: (id, text) => {
-      listener.heard(id, text);
+    onResult: (id, text) => {
+      listener.onResult(id, text);
       if (heard.has(id)) repeated(id, text);
       heard.add(id);
     },
@@ -142,14 +142,14 @@ function hearing(listener: ResultListener, repeated: (id: string, text: string) 
 
 function counterJoin(ports: RunPorts): RunPorts {
   return resultsWith(ports, {
-    hear: (listener, options) =>
-      ports.results.hear(
+    subscribe: (listener, options) =>
+      ports.results.subscribe(
         hearing(listener, (id) => {
           const fields = decodeTaskId(id);
           if (fields === undefined) return;
           const other = encodeTaskId({ ...fields, step: fields.step + 1, attempt: 0 });
           const resultText = 'null' as JsonText;
-          listener.heard(other, encodeResultMeta({ id: other, status: 'SUCCESS', resultText, dateDone: null }));
+          listener.onResult(other, encodeResultMeta({ id: other, status: 'SUCCESS', resultText, dateDone: null }));
         }),
         options,
       ),
@@ -164,12 +164,12 @@ function missingDedupe(ports: RunPorts): RunPorts {
     return answer;
   };
   const { results, store } = ports;
-  const hear: ResultStore['hear'] = (listener, options) =>
-    results.hear(
+  const hear: ResultStore['subscribe'] = (listener, options) =>
+    results.subscribe(
       hearing(listener, () => void ports.broker.publish(last).catch(() => undefined)),
       options,
     );
-  return { ...resultsWith(ports, { hear }), store: storeWith(store, { advance }) };
+  return { ...resultsWith(ports, { subscribe: hear }), store: storeWith(store, { advance }) };
 }
 
 function messagesOf({ publishes }: AdvanceRequest): readonly OutboxEntry[] {
@@ -247,13 +247,13 @@ function publishingApart(
 
 function talkative(ports: RunPorts): RunPorts {
   return resultsWith(ports, {
-    hear: (listener, options) =>
-      ports.results.hear(
+    subscribe: (listener, options) =>
+      ports.results.subscribe(
         {
           missed: () => listener.missed(),
-          heard: (id, text) => {
+          onResult: (id, text) => {
             ports.log.info({ id, text }, 'heard a result');
-            listener.heard(id, text);
+            listener.onResult(id, text);
           },
         },
         options,

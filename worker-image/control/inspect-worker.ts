@@ -131,11 +131,11 @@ export const registered: Command = ({ arguments: args }, { tasks }) => {
   const items = Array.isArray(asked) && asked.length > 0 ? (asked as unknown[]) : usualItems;
   const own = [...tasks.values()].map((info) => {
     const attributes = attributesOf(info);
-    const told = items.flatMap((item) => {
+    const attributePairs = items.flatMap((item) => {
       const value = typeof item === 'string' ? attributes.get(item) : undefined;
       return value === undefined ? [] : [`${String(item)}=${value}`];
     });
-    return told.length === 0 ? info.name : `${info.name} [${told.join(' ')}]`;
+    return attributePairs.length === 0 ? info.name : `${info.name} [${attributePairs.join(' ')}]`;
   });
   return [...own, ...(args['builtins'] === true ? builtins : [])].toSorted();
 };

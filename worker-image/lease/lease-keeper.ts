@@ -55,39 +55,39 @@ export class LeaseKeeper implements LeaseBooks, Heart {
 
   took(tags: readonly string[]): void {
     for (const tag of tags) this.#took.add(tag);
-    this.#tellLater();
+    this.#scheduleFlush();
     if (this.#isCheckDue) return;
     this.#isCheckDue = true;
     setImmediate(() => {
       this.#isCheckDue = false;
-      if (this.#mayBlock()) this.#tellHeld();
+      if (this.#mayBlock()) this.#flush();
     });
   }
 
   released(tags: readonly string[]): void {
     for (const tag of tags) if (!this.#took.delete(tag)) this.#released.push(tag);
-    this.#tellLater();
+    this.#scheduleFlush();
   }
 
-  #tellLater(): void {
+  #scheduleFlush(): void {
     if (this.#isTimed) return;
     this.#isTimed = true;
     setTimeout(() => {
       this.#isTimed = false;
-      this.#tellHeld();
+      this.#flush();
     }, SEND_WITHIN_MS).unref();
   }
 
   hasRoomFor(room: number | undefined): void {
-    this.#tell({ kind: 'Room', room });
+    this.#post({ kind: 'Room', room });
   }
 
   goOnline(): void {
-    this.#tell({ kind: 'Online' });
+    this.#post({ kind: 'Online' });
   }
 
   beat(): void {
-    this.#tell({ kind: 'Beat' });
+    this.#post({ kind: 'Beat' });
   }
 
   /** Ends the lease. Resolves when the thread has ended, after 2 s at the latest. */
@@ -97,19 +97,19 @@ export class LeaseKeeper implements LeaseBooks, Heart {
       this.#worker.once('exit', () => resolve());
       setTimeout(resolve, ENDED_WITHIN_MS).unref();
     });
-    this.#tell({ kind: 'End' });
+    this.#post({ kind: 'End' });
     await ended;
     await this.#worker.terminate();
   }
 
-  #tellHeld(): void {
+  #flush(): void {
     const [took, released] = [[...this.#took], this.#released];
     this.#took = new Set();
     this.#released = [];
-    if (took.length + released.length > 0) this.#tell({ kind: 'Held', took, released });
+    if (took.length + released.length > 0) this.#post({ kind: 'Held', took, released });
   }
 
-  #tell(message: ToLeaseThread): void {
+  #post(message: ToLeaseThread): void {
     this.#worker.postMessage(message);
   }
 

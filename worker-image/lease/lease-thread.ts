@@ -29,7 +29,7 @@ const held = new Set<string>();
 let isOnline = false;
 let room: number | undefined;
 
-function tell(message: FromLeaseThread): void {
+function post(message: FromLeaseThread): void {
   port?.postMessage(message);
 }
 
@@ -40,9 +40,9 @@ async function renew(): Promise<void> {
     const missing = await lease.renew(text, tags);
     // A message that was released while the request was in progress is not lost.
     const gone = missing.filter((tag) => held.delete(tag));
-    if (gone.length > 0) tell({ kind: 'Gone', tags: gone });
+    if (gone.length > 0) post({ kind: 'Gone', tags: gone });
   } catch (error) {
-    tell({ kind: 'Trouble', message: (error as Error).message });
+    post({ kind: 'Trouble', message: (error as Error).message });
   }
 }
 
@@ -59,7 +59,7 @@ function tick(): void {
 }
 
 await renew();
-tell({ kind: 'Begun' });
+post({ kind: 'Begun' });
 const timer = setInterval(tick, RENEW_EVERY_MS);
 
 function keepBooks(message: ToLeaseThread): void {
@@ -70,7 +70,7 @@ function keepBooks(message: ToLeaseThread): void {
   if (message.kind === 'Room') room = message.room;
 }
 
-function tellReaders(message: ToLeaseThread): void {
+function sendWorkerEvents(message: ToLeaseThread): void {
   if (message.kind === 'Online') {
     isOnline = true;
     void heart.send('worker-online');
@@ -80,10 +80,10 @@ function tellReaders(message: ToLeaseThread): void {
 
 async function end(): Promise<void> {
   clearInterval(timer);
-  const told = isOnline ? heart.send('worker-offline') : undefined;
+  const offlineSent = isOnline ? heart.send('worker-offline') : undefined;
   await lease.end().catch(() => undefined);
   if (carrier !== undefined) {
-    await told;
+    await offlineSent;
     await carrier.close();
   }
   client.disconnect();
@@ -92,6 +92,6 @@ async function end(): Promise<void> {
 
 port.on('message', (message: ToLeaseThread) => {
   keepBooks(message);
-  tellReaders(message);
+  sendWorkerEvents(message);
   if (message.kind === 'End') void end();
 });

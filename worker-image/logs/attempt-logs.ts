@@ -4,7 +4,7 @@
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { logLimits, type KeptLog, type LogState } from '#core/logs/kept-log.ts';
-import { tellFailure } from '../runtime/log-failure.ts';
+import { logTaskFailure } from '../runtime/log-failure.ts';
 import { pause, type WorkerClock } from '../runtime/worker-clock.ts';
 import type { LoggedRun, RunLogs } from '../runtime/worker-ports.ts';
 import type { CallLogging, LogLevel } from '../tasks/call.ts';
@@ -102,7 +102,7 @@ export class AttemptLogs implements RunLogs {
       (level: LogLevel) =>
       ({ task: _task, taskId: _id, key: _key, ...fields }: Readonly<Record<string, unknown>>, text: string) =>
         this.add(run, formatLogLine(level, text, fields));
-    tellFailure({ debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') }, run.message, outcome);
+    logTaskFailure({ debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') }, run.message, outcome);
   }
 
   #saveLater(): void {

@@ -14,7 +14,7 @@ const most = logLimits.attemptBytes + 1;
  * thread in any case, so one message serves both purposes. The worker reads the streams of a task process itself, so
  * there the call gets only what is not written to them.
  */
-export function hearPrints(within: Within = 'Worker'): void {
+export function capturePrints(within: Within = 'Worker'): void {
   for (const name of ['stdout', 'stderr'] as const) {
     const write = process[name].write.bind(process[name]) as (...args: readonly unknown[]) => boolean;
     process[name].write = (chunk: unknown, ...rest: readonly unknown[]): boolean => {

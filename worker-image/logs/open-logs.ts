@@ -10,7 +10,7 @@ import { systemClock } from '#io/system-clock.ts';
 import type { Config } from '../config.ts';
 import type { WorkerLog } from '../runtime/worker-ports.ts';
 import { AttemptLogs } from './attempt-logs.ts';
-import { hearPrints } from './hear-prints.ts';
+import { capturePrints } from './hear-prints.ts';
 import { openJournal, readJournal } from './journal.ts';
 import type { SenderPorts } from './log-sender.ts';
 
@@ -32,7 +32,7 @@ export function openLogs(config: Config, log: WorkerLog, write: SenderPorts['wri
   } catch (error) {
     log.warn({ error: errorText(error) }, 'if this process is killed, the last lines of its tasks are not kept');
   }
-  hearPrints();
+  capturePrints();
   return {
     logs,
     close: async () => {

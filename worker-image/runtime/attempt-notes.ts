@@ -30,7 +30,7 @@ interface Attempt {
   /** Whether it is among the changed attempts. */
   isChanged: boolean;
   /** When the operator was last notified that the attempt is running. */
-  toldAtMs: number | undefined;
+  reportedAtMs: number | undefined;
 }
 
 /**
@@ -61,7 +61,7 @@ export class AttemptEventReporter {
       stepId: stepIdOf(message),
       traceback: undefined,
       isChanged: false,
-      toldAtMs: undefined,
+      reportedAtMs: undefined,
     };
     const replaced = message.headers.get(replacesHeader);
     const stepId = (replaced && decodeString(replaced)) ?? attempt.stepId;
@@ -102,7 +102,7 @@ export class AttemptEventReporter {
   }
 
   #change(attempt: Attempt): void {
-    if (!attempt.isChanged && (this.#changed.length < eventLimits.waiting || attempt.toldAtMs !== undefined)) {
+    if (!attempt.isChanged && (this.#changed.length < eventLimits.waiting || attempt.reportedAtMs !== undefined)) {
       attempt.isChanged = true;
       this.#changed.push(attempt);
     }
@@ -145,13 +145,13 @@ export class AttemptEventReporter {
 
   #latestOf(changed: readonly Attempt[]): ReadonlyMap<string, AttemptEvent> {
     const nowMs = this.#options.nowMs();
-    const ended = changed.filter(({ note, toldAtMs }) => note.attempt !== 'Begun' && toldAtMs !== undefined);
-    const due = [...this.#running.values()].filter(({ note, toldAtMs }) =>
-      toldAtMs === undefined
-        ? nowMs - note.beganAtMs >= eventTimes.tellBegunAfterMs
-        : nowMs - toldAtMs >= eventTimes.repeatBegunMs,
+    const ended = changed.filter(({ note, reportedAtMs }) => note.attempt !== 'Begun' && reportedAtMs !== undefined);
+    const due = [...this.#running.values()].filter(({ note, reportedAtMs }) =>
+      reportedAtMs === undefined
+        ? nowMs - note.beganAtMs >= eventTimes.reportBegunAfterMs
+        : nowMs - reportedAtMs >= eventTimes.repeatBegunMs,
     );
-    for (const attempt of due) attempt.toldAtMs = nowMs;
+    for (const attempt of due) attempt.reportedAtMs = nowMs;
     const latest = new Map<string, AttemptEvent>();
     for (const { note, stepId } of [...ended, ...due]) {
       const id = recordIdOf(stepId);

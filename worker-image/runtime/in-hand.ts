@@ -26,7 +26,7 @@ import { Settler } from './settler.ts';
 import { SurvivorWatcher } from './survivor-watcher.ts';
 import type { TaskEvents } from './task-events.ts';
 import type { TaskRuns } from './task-runs.ts';
-import { tellFailure } from './log-failure.ts';
+import { logTaskFailure } from './log-failure.ts';
 import type { WorkMeter } from './work-meter.ts';
 import { tryUntilStored } from './try-until-stored.ts';
 import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
@@ -141,7 +141,7 @@ export class InHand {
     this.#busy += 1;
     if (delivery.suspicion !== undefined) {
       this.#atOnce.set(delivery.tag, delivery.suspicion.atOnce);
-      this.#tellRoom();
+      this.#reportCapacity();
     }
     try {
       await work;
@@ -153,7 +153,7 @@ export class InHand {
   }
 
   /** Reports how many tasks may run beside suspects. The autoscaler must not count capacity that has to stay unused. */
-  #tellRoom(): void {
+  #reportCapacity(): void {
     this.#options.ports.lease.hasRoomFor?.(this.#atOnce.size === 0 ? undefined : this.atOnce);
   }
 
@@ -162,7 +162,7 @@ export class InHand {
     this.#attemptEvents?.ended(delivery);
     const { ports, runs, onRelease } = this.#options;
     this.#busy -= 1;
-    if (this.#atOnce.delete(tag)) this.#tellRoom();
+    if (this.#atOnce.delete(tag)) this.#reportCapacity();
     runs.takeLost(tag);
     ports.lease.released([tag]);
     onRelease();
@@ -227,14 +227,14 @@ export class InHand {
     const { ports, runs, events, settings } = this.#options;
     const isLost = runs.takeLost(delivery.tag);
     if (this.#isCut || (isLost && outcome.kind !== 'Succeeded')) return;
-    if (settings.tellsFailures !== false && isLogged !== true) tellFailure(ports.log, message, outcome);
-    const tell = (ended?: ResultMeta): void => {
+    if (settings.logsFailures !== false && isLogged !== true) logTaskFailure(ports.log, message, outcome);
+    const reportEnd = (ended?: ResultMeta): void => {
       events.ended(message, outcome, { ended, beganMs });
       const end = endOf(outcome, { isRetried: ended?.status === 'RETRY', nowMs: ports.nowMs() });
       this.#attemptEvents?.ended(delivery, end, 'traceback' in outcome ? outcome.traceback : null);
     };
     if (outcome.kind === 'Requeued') {
-      tell();
+      reportEnd();
       return this.#toTheBack(delivery, markRequeued(delivery.text) ?? delivery.text);
     }
     const context = this.#now();
@@ -246,7 +246,7 @@ export class InHand {
     if (isAwaited(message)) await reportSurvivor({ message, outcome, ended: leavings.ended }, ports);
     await perform(delivery, message, leavings, { ports: this.#performPorts, context });
     // Events come last, so that whoever receives one finds the result.
-    tell(leavings.ended);
+    reportEnd(leavings.ended);
   }
 
   #claim({ claim }: StepEnd): Promise<ClaimVerdict> {

@@ -37,11 +37,11 @@ export class LateStarts {
     this.#isTimed = true;
     this.#clock.after(delayMs, () => {
       this.#isTimed = false;
-      this.#tellLate();
+      this.#reportDue();
     });
   }
 
-  #tellLate(): void {
+  #reportDue(): void {
     const now = this.#clock.nowMs();
     for (const [tag, { atMs, tell }] of this.#starts) {
       if (now - atMs < lateMs) {

@@ -23,7 +23,7 @@ interface Telling {
  * Logs the task, its step, the type of the error and where it was thrown. The error's message is in the result store
  * and, shortened, in the Workflow's status.
  */
-export function tellFailure(log: WorkerLog, { id, task, retries, headers }: TaskMessage, outcome: Outcome): void {
+export function logTaskFailure(log: WorkerLog, { id, task, retries, headers }: TaskMessage, outcome: Outcome): void {
   const telling = tellingOf(outcome);
   if (telling === undefined) return;
   const key = decodeString(headers.get(keyHeader));
@@ -35,7 +35,7 @@ export function tellFailure(log: WorkerLog, { id, task, retries, headers }: Task
 }
 
 /** Logs an uncaught error that fails no task, with the task or module that it comes from. */
-export function tellLeft(log: WorkerLog, { request, ...raised }: LeftError): void {
+export function logBackgroundError(log: WorkerLog, { request, ...raised }: LeftError): void {
   const cause = 'a promise that nobody awaits was rejected, an error event had no listener, or a callback threw';
   if (request === undefined) {
     log.error(thrown(raised), `a task module left an error that nobody caught: ${cause}`);

@@ -8,23 +8,23 @@ const MAX_LINE_LENGTH = 16_384;
  * within a line.
  */
 export class ProcessOutput {
-  readonly #hear: (text: string) => void;
+  readonly #onText: (text: string) => void;
   #rest = '';
 
-  constructor(stream: Readable, hear: (text: string) => void) {
-    this.#hear = hear;
+  constructor(stream: Readable, onText: (text: string) => void) {
+    this.#onText = onText;
     stream.setEncoding('utf8').on('data', (chunk: string) => {
       const text = this.#rest + chunk;
       const whole = text.lastIndexOf('\n') + 1;
       const end = text.length - whole > MAX_LINE_LENGTH ? text.length : whole;
       this.#rest = text.slice(end);
-      if (end > 0) hear(text.slice(0, end));
+      if (end > 0) onText(text.slice(0, end));
     });
   }
 
   /** Forwards the incomplete last line, with a newline. */
   flush(): void {
-    if (this.#rest !== '') this.#hear(`${this.#rest}\n`);
+    if (this.#rest !== '') this.#onText(`${this.#rest}\n`);
     this.#rest = '';
   }
 }

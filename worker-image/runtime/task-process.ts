@@ -110,11 +110,11 @@ export class TaskProcess extends EventEmitter<ChannelEvents> implements TaskChan
       }
     };
     this.#file(processFiles.fromProcess).on('data', (chunk: Buffer) => {
-      for (const message of read(chunk)) this.#hear(message);
+      for (const message of read(chunk)) this.#onMessage(message);
     });
   }
 
-  #hear(message: FromTaskThread): void {
+  #onMessage(message: FromTaskThread): void {
     if (message.kind === 'Here') this.#claim();
     else if (message.kind === 'Ended')
       this.#afterOutput(() => {

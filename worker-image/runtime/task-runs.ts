@@ -82,7 +82,7 @@ export class TaskRuns {
     this.#running.set(delivery.tag, running);
     this.tally.began(message.task);
     const isTracked = message.ignoreResult === true ? false : (info?.trackStarted ?? this.#settings.trackStarted);
-    this.#tellStart(delivery, { message, states, isTracked });
+    this.#reportStart(delivery, { message, states, isTracked });
     try {
       const refused = this.#values.refusalOf(message);
       if (refused !== undefined) return refused;
@@ -164,15 +164,15 @@ export class TaskRuns {
     return found.map(({ calledBy }) => calledBy);
   }
 
-  #tellStart({ tag }: Delivery, { message, states, isTracked }: Start): void {
+  #reportStart({ tag }: Delivery, { message, states, isTracked }: Start): void {
     if (isTracked === false) return;
-    const tell = (): void => {
+    const report = (): void => {
       // A state that the task itself reported says more than `STARTED`.
       if (!states.isUsed && !this.#lost.has(tag))
         void states.write(this.#stateText(message, 'STARTED', this.#startedMeta()));
     };
-    if (isTracked === true) tell();
-    else this.#lateStarts.began(tag, tell);
+    if (isTracked === true) report();
+    else this.#lateStarts.began(tag, report);
   }
 
   /** The options of a task. For Celery's map they are those of the task that it calls. */

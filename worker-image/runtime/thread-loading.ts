@@ -15,7 +15,7 @@ export class TasksUnusable extends Error {
 /** Returns the tasks that the thread has loaded. Throws `TasksUnusable`. */
 export async function firstWord(worker: TaskChannel): Promise<readonly TaskInfo[]> {
   const { promise, resolve, reject } = Promise.withResolvers<readonly TaskInfo[]>();
-  const hear = (message: FromTaskThread): void => {
+  const onMessage = (message: FromTaskThread): void => {
     if (message.kind === 'Left' || message.kind === 'Printed') return;
     if (message.kind === 'Ready') resolve(message.tasks);
     else reject(new TasksUnusable(message.kind === 'Unusable' ? message.message : 'the thread spoke out of turn'));
@@ -30,12 +30,12 @@ export async function firstWord(worker: TaskChannel): Promise<readonly TaskInfo[
   };
   const late = new TasksUnusable(`the task modules did not load within ${LOADED_WITHIN_MS} ms`);
   const timer = setTimeout(() => reject(late), LOADED_WITHIN_MS);
-  worker.on('message', hear).on('error', fail).on('exit', end);
+  worker.on('message', onMessage).on('error', fail).on('exit', end);
   try {
     return await promise;
   } finally {
     clearTimeout(timer);
-    worker.off('message', hear).off('error', fail).off('exit', end);
+    worker.off('message', onMessage).off('error', fail).off('exit', end);
   }
 }
 

@@ -111,7 +111,7 @@ export class ThreadSlot {
     this.#gate = gate;
     this.#results = results;
     this.tasks = tasks;
-    worker.on('message', (message: FromTaskThread) => this.#hear(message));
+    worker.on('message', (message: FromTaskThread) => this.#onMessage(message));
     worker.on('error', (error) => {
       const isOutOfMemory = (error as { readonly code?: unknown }).code === 'ERR_WORKER_OUT_OF_MEMORY';
       const told = `its thread ended with ${typeOf(error)}`;
@@ -176,7 +176,7 @@ export class ThreadSlot {
     this.#calls += batch.length;
     this.#results.clear();
     this.#gate.open(isNew ? this.#n + 1 : this.#n);
-    this.#tell({ kind: 'Line', n: this.#n, calls: batch.map(({ call }) => packCall(call)) });
+    this.#post({ kind: 'Line', n: this.#n, calls: batch.map(({ call }) => packCall(call)) });
     if (isNew) this.#beginBatch();
     else this.#awaitClaim(CLAIM_STEPS);
   }
@@ -215,7 +215,7 @@ export class ThreadSlot {
     this.#lastTask = first.call.request.task;
     first.support.begin();
     first.support.onStop((reason) => {
-      if (this.#batch[0] === first) this.#tell({ kind: 'Abort', n, reason });
+      if (this.#batch[0] === first) this.#post({ kind: 'Abort', n, reason });
     });
     first.support.onCut(() => {
       if (this.#batch[0] !== first) return;
@@ -250,11 +250,11 @@ export class ThreadSlot {
     }
   }
 
-  #tell(message: ToTaskThread): void {
+  #post(message: ToTaskThread): void {
     this.#worker.postMessage(message);
   }
 
-  #hear(message: FromTaskThread): void {
+  #onMessage(message: FromTaskThread): void {
     if (message.kind === 'Free') this.#goOn();
     if (!('n' in message)) return;
     const { n } = message;
@@ -275,13 +275,13 @@ export class ThreadSlot {
     if (message.kind === 'Question') {
       const { n, question, asked } = message;
       void support.askForValues?.(asked).then((answer) => {
-        if (!this.isDead) this.#tell({ kind: 'Answer', n, question, answer });
+        if (!this.isDead) this.#post({ kind: 'Answer', n, question, answer });
       });
     }
     if (message.kind === 'State') {
       const { n, state, name, metaText } = message;
       void support.updateState(name, metaText).then(() => {
-        if (!this.isDead) this.#tell({ kind: 'Stored', n, state });
+        if (!this.isDead) this.#post({ kind: 'Stored', n, state });
       });
     }
   }

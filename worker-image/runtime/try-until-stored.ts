@@ -15,16 +15,16 @@ export type TryPorts = Pick<WorkerClock, 'after'> & { readonly log: WorkerLog };
  * it. Each distinct error is logged once, and so is the eventual success.
  */
 export async function tryUntilStored<T>(ports: TryPorts, call: () => Promise<T>): Promise<T> {
-  const told = new Set<string>();
+  const loggedErrors = new Set<string>();
   for (;;) {
     try {
       const done = await call();
-      if (told.size > 0) ports.log.info({}, 'what a task left behind is stored now');
+      if (loggedErrors.size > 0) ports.log.info({}, 'what a task left behind is stored now');
       return done;
     } catch (error) {
       const { message } = error as Error;
-      if (!told.has(message)) ports.log.warn({ error: message }, isRedisFull(error) ? waitsForMemory : waitsForServer);
-      told.add(message);
+      if (!loggedErrors.has(message)) ports.log.warn({ error: message }, isRedisFull(error) ? waitsForMemory : waitsForServer);
+      loggedErrors.add(message);
       await pause(ports, RETRY_MS);
     }
   }

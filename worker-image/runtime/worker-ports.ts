@@ -114,7 +114,7 @@ export interface WorkerSettings {
   /** When to store STARTED, for tasks without the option: true immediately, false never, undefined after a second. */
   readonly trackStarted: boolean | undefined;
   /** Whether failed tasks are logged. Default true. */
-  readonly tellsFailures?: boolean;
+  readonly logsFailures?: boolean;
   /** What `celery inspect` reports about the worker's configuration. */
   readonly facts?: WorkerFacts;
   /** No other worker consumes these queues. Default false. */

@@ -40,7 +40,7 @@ function ownParameters(call: TaskFunction): readonly Parameter[] | undefined {
 }
 
 function parametersIn(functionText: string): readonly Parameter[] | undefined {
-  if (tellsNothing.test(functionText)) return undefined;
+  if (opaqueFunctionPattern.test(functionText)) return undefined;
   const parts = partsOf(listIn(functionText), ',');
   return parts.filter((part) => part !== '').map(read);
 }
@@ -49,7 +49,7 @@ function parametersIn(functionText: string): readonly Parameter[] | undefined {
  * Matches functions whose text does not show their parameters. A bound function has no source text. A wrapper that uses
  * `arguments` takes more than its parameters show.
  */
-const tellsNothing = /\{\s*\[native code\]\s*\}$|[([,=.]\s*arguments\s*[)\],;[.]/;
+const opaqueFunctionPattern = /\{\s*\[native code\]\s*\}$|[([,=.]\s*arguments\s*[)\],;[.]/;
 
 /** A comment, a string, an arrow, or any other character. */
 const tokens = /\/\*[^]*?\*\/|\/\/.*|"(?:\\[^]|[^"\\])*"|'(?:\\[^]|[^'\\])*'|`(?:\\[^]|[^`\\])*`|=>|[^]/g;

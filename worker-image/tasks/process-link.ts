@@ -31,7 +31,7 @@ export function openProcessLink(): WorkerLink {
   return {
     ...(JSON.parse(settings) as TaskSettings),
     // Written synchronously, so that the worker gets every message that was sent before a crash.
-    tell(message) {
+    send(message) {
       const frame = safeFrameOf(message);
       try {
         writeAll(frame);
@@ -39,10 +39,10 @@ export function openProcessLink(): WorkerLink {
         endFamily(family);
       }
     },
-    listen(hear) {
+    listen(onMessage) {
       const reader = new FrameReader<ToTaskThread>();
       input.on('data', (chunk: Buffer) => {
-        for (const message of reader.read(chunk)) hear(message);
+        for (const message of reader.read(chunk)) onMessage(message);
       });
     },
     bytesInUse: () => process.memoryUsage.rss(),

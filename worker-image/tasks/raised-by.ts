@@ -24,7 +24,7 @@ export function raisedBy(thrown: unknown, module: string): Raised {
   return {
     exception: {
       type,
-      messageText: stringifyJson([toldMessage(thrown)]),
+      messageText: stringifyJson([messageWithCause(thrown)]),
       module: builtins.has(type) ? 'builtins' : (modules.get(type) ?? module),
       bases: modules.has(type) ? [] : basesOf(thrown),
     },
@@ -36,12 +36,12 @@ export function raisedBy(thrown: unknown, module: string): Raised {
  * The message of an error, with its root cause unless the message already contains that. A message such as "fetch
  * failed" alone does not help anybody.
  */
-function toldMessage(thrown: unknown): string {
+function messageWithCause(thrown: unknown): string {
   const message = messageOf(thrown);
   const cause = firstCause(thrown);
   const why = cause === undefined ? '' : messageOf(cause);
   if (cause === undefined || (why !== '' && message.includes(why))) return message;
   const type = typeOf(cause);
-  const told = why === '' ? type : type === 'Error' ? why : `${type}: ${why}`;
-  return `${message} (caused by ${told})`.trim();
+  const causeText = why === '' ? type : type === 'Error' ? why : `${type}: ${why}`;
+  return `${message} (caused by ${causeText})`.trim();
 }

@@ -2,7 +2,7 @@
 // the worker sends, one call at a time, and reports their outcomes.
 import { parentPort } from 'node:worker_threads';
 import { errorText } from '#core/base/error-text.ts';
-import { hearPrints } from '../logs/hear-prints.ts';
+import { capturePrints } from '../logs/hear-prints.ts';
 import type { CallOutcome, TaskCall } from './call.ts';
 import { guardExit } from './late-exit.ts';
 import { loadTasks } from './load-tasks.ts';
@@ -16,7 +16,7 @@ import { claimUncaught } from './uncaught.ts';
 import { openThreadLink } from './worker-link.ts';
 
 const worker = parentPort === null ? (await import('./process-link.ts')).openProcessLink() : openThreadLink(parentPort);
-const { tasksPath, tellsMemory, tell, gate, results } = worker;
+const { tasksPath, tellsMemory, send: tell, gate, results } = worker;
 const withinTrace = traceContextFor(tasksPath);
 
 let current: { readonly n: number; readonly link: ThreadHost } | undefined;
@@ -78,7 +78,7 @@ function serve(registry: Registry, message: ToTaskThread): void {
 }
 
 claimUncaught();
-hearPrints(parentPort === null ? 'Process' : 'Thread');
+capturePrints(parentPort === null ? 'Process' : 'Thread');
 guardExit((caller) => {
   const losesAnother = atStake === 'Coming' || (atStake !== undefined && atStake.request.id !== caller.id);
   wantsExit ||= losesAnother;

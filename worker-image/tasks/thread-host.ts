@@ -28,7 +28,7 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
   let hasEnded = false;
   let isAbandoned = false;
   let hasSentMessage = false;
-  const tell = (message: FromTaskThread): void => {
+  const post = (message: FromTaskThread): void => {
     hasSentMessage = true;
     send(message);
   };
@@ -37,12 +37,12 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
     hasSentMessage: () => hasSentMessage,
     host: {
       updateState: (name, metaText) =>
-        hasEnded ? Promise.resolve() : storing.ask((state) => tell({ kind: 'State', n, state, name, metaText })),
+        hasEnded ? Promise.resolve() : storing.ask((state) => post({ kind: 'State', n, state, name, metaText })),
       log(level, message, fields) {
-        if (!hasEnded) tell({ kind: 'Log', n, level, message, fields: cloneable(fields) });
+        if (!hasEnded) post({ kind: 'Log', n, level, message, fields: cloneable(fields) });
       },
       // Late text is still printed, but with the call number 0, so that it stays out of the stored log.
-      print: (text, stream) => tell({ kind: 'Printed', n: hasEnded ? 0 : n, text, stream }),
+      print: (text, stream) => post({ kind: 'Printed', n: hasEnded ? 0 : n, text, stream }),
       signal() {
         if (controller === undefined) {
           controller = new AbortController();
@@ -50,10 +50,10 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
         }
         return controller.signal;
       },
-      askForValues: (asked) => reading.ask((question) => tell({ kind: 'Question', n, question, asked })),
-      hasValues: () => tell({ kind: 'HasValues', n }),
+      askForValues: (asked) => reading.ask((question) => post({ kind: 'Question', n, question, asked })),
+      hasValues: () => post({ kind: 'HasValues', n }),
       abandon: () => (isAbandoned = true),
-      leave: (error) => tell({ kind: 'Left', error }),
+      leave: (error) => post({ kind: 'Left', error }),
     },
     abort(reason) {
       stopped ??= reason;

@@ -75,8 +75,8 @@ export function tracebackOf(thrown: unknown, seen: ReadonlySet<unknown> = new Se
   const causes = causesOf(thrown).filter((cause) => !seen.has(cause) && cause !== thrown);
   if (causes.length === 0 || seen.size >= mostCauses) return own;
   const within = new Set([...seen, thrown]);
-  const told = causes.slice(0, mostCauses).map((cause) => tracebackOf(cause, within));
-  return [...told, causes.length === 1 ? becauseOfOne : `${causes.length} ${becauseOfMany}`, own].join('\n\n');
+  const causeTracebacks = causes.slice(0, mostCauses).map((cause) => tracebackOf(cause, within));
+  return [...causeTracebacks, causes.length === 1 ? becauseOfOne : `${causes.length} ${becauseOfMany}`, own].join('\n\n');
 }
 
 const becauseOfOne = 'The above exception was the direct cause of the following exception:';

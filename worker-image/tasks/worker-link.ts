@@ -8,8 +8,8 @@ import { SharedResults } from './shared-results.ts';
 import type { FromTaskThread, TaskSettings, TaskThreadData, ToTaskThread } from './thread-message.ts';
 
 export interface WorkerLink extends TaskSettings {
-  readonly tell: (message: FromTaskThread) => void;
-  listen(hear: (message: ToTaskThread) => void): void;
+  readonly send: (message: FromTaskThread) => void;
+  listen(onMessage: (message: ToTaskThread) => void): void;
   /** Absent in a process, which shares no memory with the worker. The worker claims calls for it, after a `Knock`. */
   readonly gate?: BatchGate;
   /** Absent in a process, too. */
@@ -25,11 +25,11 @@ export function openThreadLink(port: MessagePort): WorkerLink {
     tellsMemory,
     gate: new BatchGate(gate),
     results: new SharedResults(results),
-    tell(message) {
+    send(message) {
       if (message.kind === 'Printed') backlog.add(message.text);
       port.postMessage(message);
     },
-    listen: (hear) => void port.on('message', hear),
+    listen: (onMessage) => void port.on('message', onMessage),
     // Native libraries may use more, which can only be measured for the whole process.
     bytesInUse() {
       const { total_heap_size: heap, external_memory: buffers } = getHeapStatistics();

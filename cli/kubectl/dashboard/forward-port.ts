@@ -40,7 +40,7 @@ export function forwardPort(call: Call, { namespace, name }: ObjectName): Promis
   });
   return new Promise((resolve, reject) => {
     // Waits for `close`, because at `exit` the end of stderr may not have been read yet.
-    const ended = new Promise<string>((tell) => child.once('close', () => tell(said)));
+    const ended = new Promise<string>((resolveEnded) => child.once('close', () => resolveEnded(said)));
     child.once('error', () => reject(new Unusable('kubectl is not in the PATH; the dashboard is reached through it')));
     void ended.then(() => reject(new Unusable(refusalText({ namespace, name }, said))));
     child.stdout.on('data', (chunk: Buffer) => {

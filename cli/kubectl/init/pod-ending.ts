@@ -35,8 +35,8 @@ export function hasBegun(log: readonly string[]): boolean {
 
 /** Returns undefined while the pod may still produce a description. */
 export function judgeEnding({ waiting, terminated }: ContainerState, log: readonly string[]): Ending | undefined {
-  const told = log.findLast((line) => line.startsWith(descriptionTerms.mark));
-  const app = told === undefined ? undefined : descriptionIn(told.slice(descriptionTerms.mark.length));
+  const descriptionLine = log.findLast((line) => line.startsWith(descriptionTerms.mark));
+  const app = descriptionLine === undefined ? undefined : descriptionIn(descriptionLine.slice(descriptionTerms.mark.length));
   if (app !== undefined) return { is: 'Described', app };
   if (waiting !== undefined) return judgeWaiting(waiting);
   return terminated === undefined ? undefined : judgeTerminated(terminated, log);

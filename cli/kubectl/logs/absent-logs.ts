@@ -9,7 +9,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { objectPath } from '#io/kube/resource.ts';
 import { isSet, type Call } from '../call.ts';
 import { dataResources } from '../runs/read-run.ts';
-import { keptLogsOf, printKeptLog, troubleText, type FoundLogs, type HeardTasks } from './kept-logs.ts';
+import { keptLogsOf, printKeptLog, troubleText, type FoundLogs, type PrintedTasks } from './kept-logs.ts';
 import { addressHint, logAddresses } from './log-address.ts';
 import type { LogChoice, LoggedTask } from './log-choice.ts';
 
@@ -20,26 +20,26 @@ export interface SeenLogs {
   readonly choice: LogChoice;
   /** The pods that still exist. */
   readonly pods: readonly string[];
-  readonly heard: HeardTasks;
+  readonly heard: PrintedTasks;
 }
 
-export async function tellAbsent(call: Call, seen: SeenLogs): Promise<void> {
+export async function printMissingLogs(call: Call, seen: SeenLogs): Promise<void> {
   const { terminal } = call;
   const { workflow, choice, heard } = seen;
   const kept = await keptLogsOf(call, workflow.metadata.namespace, choice);
   for (const log of kept.logs.filter((each) => heard.lacks(each))) printKeptLog(call, log, choice.pathOf(log.taskId));
   const failed = choice.tasks.filter(({ hasFailed, taskId }) => hasFailed && taskId !== undefined);
-  for (const task of failed.slice(0, mostTracebacks)) await tellTraceback(call, workflow, task);
+  for (const task of failed.slice(0, mostTracebacks)) await printTraceback(call, workflow, task);
   const more = failed.length - mostTracebacks;
   if (more > 0) terminal.err(`${more} more failed; name a step to see its own: logs ${workflow.metadata.name} STEP\n`);
-  const hasGone = await tellGone(call, seen, kept);
+  const hasGone = await printDeletedPods(call, seen, kept);
   if (kept.trouble !== undefined && (hasGone || heard.isEmpty)) terminal.err(`${troubleText(kept.trouble)}\n`);
   else if (heard.isEmpty && failed.length + kept.logs.length === 0 && !hasGone)
     terminal.err(`${whyNothing(call, workflow, choice)}\n`);
 }
 
 /** Lists the pods that no longer exist, each with the URL of its log. Resolves to whether there are any. */
-async function tellGone(call: Call, { workflow, choice, pods }: SeenLogs, kept: FoundLogs): Promise<boolean> {
+async function printDeletedPods(call: Call, { workflow, choice, pods }: SeenLogs, kept: FoundLogs): Promise<boolean> {
   const { terminal } = call;
   const { metadata, status: { startedAt: from, finishedAt: to } = {} } = workflow;
   const { namespace, name } = metadata;
@@ -70,7 +70,7 @@ function whyNothing(call: Call, { metadata: { name, namespace } }: Workflow, { t
 }
 
 /** The traceback stays in the result store for a day, even if the worker's pod is deleted. */
-async function tellTraceback({ cluster, terminal }: Call, { metadata }: Workflow, task: LoggedTask): Promise<void> {
+async function printTraceback({ cluster, terminal }: Call, { metadata }: Workflow, task: LoggedTask): Promise<void> {
   const path = objectPath(dataResources.taskResults, { namespace: metadata.namespace, name: task.taskId ?? '' });
   try {
     const { traceback } = JSON.parse(await cluster.client.call({ method: 'GET', path })) as TaskResultFields;

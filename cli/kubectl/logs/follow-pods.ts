@@ -11,15 +11,15 @@ import type { TaskLogLine } from './task-lines.ts';
 export class PodFollower {
   readonly #cluster: Cluster;
   readonly #scope: LogScope;
-  readonly #hear: (line: TaskLogLine) => void;
+  readonly #onLine: (line: TaskLogLine) => void;
   readonly #open = new Map<string, Promise<void>>();
   readonly #lastAt = new Map<string, string>();
   #failure: unknown;
 
-  constructor(cluster: Cluster, scope: LogScope, hear: (line: TaskLogLine) => void) {
+  constructor(cluster: Cluster, scope: LogScope, onLine: (line: TaskLogLine) => void) {
     this.#cluster = cluster;
     this.#scope = scope;
-    this.#hear = hear;
+    this.#onLine = onLine;
   }
 
   /**
@@ -41,15 +41,15 @@ export class PodFollower {
   }
 
   async #follow(pod: string): Promise<void> {
-    const heard = this.#lastAt.get(pod);
+    const lastReadAt = this.#lastAt.get(pod);
     try {
       const readUpTo = (at: string): void => {
         if (at > (this.#lastAt.get(pod) ?? '')) this.#lastAt.set(pod, at);
       };
-      const scope = { ...this.#scope, since: heard ?? this.#scope.since, readUpTo };
+      const scope = { ...this.#scope, since: lastReadAt ?? this.#scope.since, readUpTo };
       for await (const line of podLines(this.#cluster, pod, scope)) {
         // `sinceTime` has a resolution of one second, so the server repeats some lines.
-        if (heard === undefined || line.at > heard) this.#hear(line);
+        if (lastReadAt === undefined || line.at > lastReadAt) this.#onLine(line);
       }
     } catch (error) {
       if (!isKubeError(error) || !error.retryable) this.#failure = error;

@@ -21,7 +21,7 @@ export class LogBuffer {
     return this.#hasDropped;
   }
 
-  hear(line: TaskLogLine): void {
+  add(line: TaskLogLine): void {
     if (line.taskId === undefined || this.#released.has(line.taskId)) this.#show(line);
     else this.#held.push(line);
     if (this.#held.length < 2 * this.#most) return;
@@ -32,6 +32,6 @@ export class LogBuffer {
   /** Prints the buffered lines of these tasks, and their future lines as they arrive. */
   release(taskIds: Iterable<string>): void {
     for (const id of taskIds) this.#released.add(id);
-    for (const line of this.#held.splice(0)) this.hear(line);
+    for (const line of this.#held.splice(0)) this.add(line);
   }
 }

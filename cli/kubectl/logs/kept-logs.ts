@@ -25,19 +25,19 @@ export interface FoundLogs {
 const mostIds = 50;
 
 /** Tracks which tasks have had lines printed from the log of a pod. */
-export class HeardTasks {
-  readonly #heard = new Set<string>();
+export class PrintedTasks {
+  readonly #printed = new Set<string>();
 
-  hear({ pod, taskId }: TaskLogLine): void {
-    this.#heard.add(`${pod} ${taskId ?? ''}`);
+  record({ pod, taskId }: TaskLogLine): void {
+    this.#printed.add(`${pod} ${taskId ?? ''}`);
   }
 
   get isEmpty(): boolean {
-    return this.#heard.size === 0;
+    return this.#printed.size === 0;
   }
 
   lacks(log: TaskLogFields): boolean {
-    return addsToPodLog(log, this.#heard.has(`${log.pod} ${log.taskId}`));
+    return addsToPodLog(log, this.#printed.has(`${log.pod} ${log.taskId}`));
   }
 }
 

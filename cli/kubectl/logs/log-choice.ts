@@ -47,7 +47,7 @@ export async function choiceOf(call: Call, workflow: Workflow, step: string | un
     ...(isSet(call, 'all') ? { isAll: true } : {}),
   };
   const pathOf = (taskId: string): string | undefined => paths.get(stepOf(taskId, wanted) ?? -1);
-  return { wanted, tasks, pathOf, isPartial: !isWhole && !statusTellsAll(workflow, step, onlyFailed) };
+  return { wanted, tasks, pathOf, isPartial: !isWhole && !isStatusComplete(workflow, step, onlyFailed) };
 }
 
 /**
@@ -104,7 +104,7 @@ function withStatus(listed: readonly LoggedTask[], { status }: Workflow, step: s
   return [...same.values()].flatMap((tasks) => tasks.slice(0, 1));
 }
 
-function statusTellsAll({ status = {} }: Workflow, step: string | undefined, onlyFailed: boolean): boolean {
+function isStatusComplete({ status = {} }: Workflow, step: string | undefined, onlyFailed: boolean): boolean {
   const { steps = [], failures = [], failed = 0, total = 0 } = status;
   return onlyFailed ? failures.length >= failed : step === undefined || steps.length >= total;
 }

@@ -8,10 +8,10 @@ import { findWorkflow } from '../objects.ts';
 import { outcomes } from '../outcome.ts';
 import { followRun } from '../runs/follow-run.ts';
 import { endOf } from '../runs/watch-run.ts';
-import { tellAbsent } from './absent-logs.ts';
+import { printMissingLogs } from './absent-logs.ts';
 import { PodFollower } from './follow-pods.ts';
 import { LogBuffer } from './held-lines.ts';
-import { HeardTasks, keptLogsOf, printKeptLog } from './kept-logs.ts';
+import { PrintedTasks, keptLogsOf, printKeptLog } from './kept-logs.ts';
 import { choiceOf, type LogChoice } from './log-choice.ts';
 import { readLogs, workerPods, type LogScope } from './pod-logs.ts';
 import type { TaskLogLine, WantedTasks } from './task-lines.ts';
@@ -26,9 +26,9 @@ export async function showLogs(call: Call): Promise<number> {
   const pods = await workerPods(call.cluster, workflow.metadata.namespace);
   const scope = scopeOf(workflow, choice.wanted, { isFollowing: false, signal: call.signal });
   const lines = await readLogs(call.cluster, pods, scope);
-  const heard = new HeardTasks();
-  for (const line of lines) print(call, choice, line, heard);
-  await tellAbsent(call, { workflow, choice, pods: pods.map(({ name: pod }) => pod), heard });
+  const printed = new PrintedTasks();
+  for (const line of lines) print(call, choice, line, printed);
+  await printMissingLogs(call, { workflow, choice, pods: pods.map(({ name: pod }) => pod), heard: printed });
   return outcomes.Succeeded;
 }
 
@@ -41,19 +41,19 @@ export async function followLogs(call: Call, workflow: Workflow): Promise<number
 const trailingLinesWaitMs = 2_000;
 
 async function follow(call: Call, workflow: Workflow, choice: LogChoice): Promise<number> {
-  const heard = new HeardTasks();
-  const hear = (line: TaskLogLine): void => print(call, choice, line, heard);
-  const last = await listen(call, workflow, { wanted: choice.wanted, hear });
+  const printed = new PrintedTasks();
+  const onLine = (line: TaskLogLine): void => print(call, choice, line, printed);
+  const last = await listen(call, workflow, { wanted: choice.wanted, onLine });
   const kept = call.signal.aborted ? [] : (await keptLogsOf(call, workflow.metadata.namespace, choice)).logs;
-  for (const log of kept.filter((each) => heard.lacks(each))) printKeptLog(call, log, choice.pathOf(log.taskId));
+  for (const log of kept.filter((each) => printed.lacks(each))) printKeptLog(call, log, choice.pathOf(log.taskId));
   return endOf(call, last);
 }
 
 /** Buffers the lines of all tasks, and prints those of a task once it has failed. */
 async function followFailed(call: Call, workflow: Workflow, first: LogChoice): Promise<number> {
   let [choice, known] = [first, failuresOf(workflow)];
-  const heard = new HeardTasks();
-  const held = new LogBuffer((line) => print(call, choice, line, heard));
+  const printed = new PrintedTasks();
+  const held = new LogBuffer((line) => print(call, choice, line, printed));
   held.release(first.wanted.ids ?? []);
   const see = async (seen: Workflow): Promise<void> => {
     if (failuresOf(seen) === known) return;
@@ -62,13 +62,13 @@ async function followFailed(call: Call, workflow: Workflow, first: LogChoice): P
     held.release(choice.wanted.ids ?? []);
   };
   const wanted = { run: first.wanted.run, given: first.wanted.given, isAll: isSet(call, 'all') };
-  const last = await listen(call, workflow, { wanted, hear: (line) => held.hear(line), see });
+  const last = await listen(call, workflow, { wanted, onLine: (line) => held.add(line), see });
   warnOfPart(call, choice);
   if (held.hasDropped)
     call.terminal.err('warning: early lines may be missing; logs --failed without -f reads them all\n');
   if (call.signal.aborted) return endOf(call, last);
   const pods = await workerPods(call.cluster, workflow.metadata.namespace);
-  await tellAbsent(call, { workflow: last, choice, pods: pods.map(({ name }) => name), heard });
+  await printMissingLogs(call, { workflow: last, choice, pods: pods.map(({ name }) => name), heard: printed });
   return endOf(call, last);
 }
 
@@ -86,13 +86,13 @@ function warnOfPart({ terminal }: Call, { isPartial }: LogChoice): void {
 
 interface Listener {
   readonly wanted: WantedTasks;
-  readonly hear: (line: TaskLogLine) => void;
+  readonly onLine: (line: TaskLogLine) => void;
   /** Called with each new state of the run. */
   readonly see?: (workflow: Workflow) => Promise<void>;
 }
 
 /** Follows the pods until the run ends or the user presses Ctrl-C. Resolves to the last state of the run. */
-async function listen(call: Call, workflow: Workflow, { wanted, hear, see }: Listener): Promise<Workflow> {
+async function listen(call: Call, workflow: Workflow, { wanted, onLine: hear, see }: Listener): Promise<Workflow> {
   const leaving = new AbortController();
   const signal = AbortSignal.any([call.signal, leaving.signal]);
   const scope = scopeOf(workflow, wanted, { isFollowing: true, signal });
@@ -121,9 +121,9 @@ function scopeOf(
   return { namespace: metadata.namespace, since, wanted, isFollowing, signal };
 }
 
-function print({ terminal }: Call, { pathOf }: LogChoice, line: TaskLogLine, heard: HeardTasks): void {
+function print({ terminal }: Call, { pathOf }: LogChoice, line: TaskLogLine, printed: PrintedTasks): void {
   const { entry, taskId } = line;
-  heard.hear(line);
+  printed.record(line);
   const path = taskId === undefined ? undefined : pathOf(taskId);
   terminal.out(`${formatLogLine(path === undefined ? entry : { ...entry, path }, terminal)}\n`);
 }

@@ -22,7 +22,7 @@ export async function dropTasks(call: Call, ids: readonly string[]): Promise<num
   const { method, soFar, done } = isSet(call, 'dryRun') ? counting : dropping;
   const query = { method, fieldSelector: await selectorOf(call, ids), limit: TASKS_A_CALL };
   const [names, missing] = [new NameCounts(), new Set(ids)];
-  let [count, toldAtMs] = [0, performance.now()];
+  let [count, reportedAtMs] = [0, performance.now()];
   try {
     for await (const page of waitingPages(call, query)) {
       // A dry run is a search, so it also finds tasks in stray queues, which a real drop does not touch.
@@ -32,8 +32,8 @@ export async function dropTasks(call: Call, ids: readonly string[]): Promise<num
         names.add(task);
         missing.delete(taskId);
       }
-      if (performance.now() - toldAtMs < PROGRESS_EVERY_MS) continue;
-      toldAtMs = performance.now();
+      if (performance.now() - reportedAtMs < PROGRESS_EVERY_MS) continue;
+      reportedAtMs = performance.now();
       terminal.err(`${numberText(count)} ${soFar}\n`);
     }
   } finally {

@@ -8,7 +8,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { formatLogLine } from '../../show/log-line.ts';
 import type { Call } from '../call.ts';
 import { failureText } from '../failure-text.ts';
-import { HeardTasks, printKeptLog, readKeptLogs, troubleText } from '../logs/kept-logs.ts';
+import { PrintedTasks, printKeptLog, readKeptLogs, troubleText } from '../logs/kept-logs.ts';
 import { logAddresses } from '../logs/log-address.ts';
 import { readLogs, workerPods } from '../logs/pod-logs.ts';
 import type { TaskLogLine } from '../logs/task-lines.ts';
@@ -29,9 +29,9 @@ export async function printTaskLog(call: Call, attempt: TaskAttempt): Promise<vo
     readKeptLogs(call, namespace, [stepSelector([taskId])]),
     logAddresses(call, namespace),
   ]);
-  const heard = new HeardTasks();
-  for (const line of lines) heard.hear(line);
-  for (const log of logs.filter((each) => heard.lacks(each))) {
+  const printed = new PrintedTasks();
+  for (const line of lines) printed.record(line);
+  for (const log of logs.filter((each) => printed.lacks(each))) {
     terminal.out('\n');
     printKeptLog(call, log);
   }

@@ -38,8 +38,8 @@ export function showScheduled(entry: ListEntry, queue: string, namespace: string
   const { task, id, eta } = factsOf({ ...message, isCut: true }, { mostCharacters: 0 });
   const dueAtMs = Math.floor(msOf(eta ?? ''));
   if (Number.isNaN(dueAtMs)) return undefined;
-  const { retries: told } = (objectIn(message.text)?.['headers'] ?? {}) as { readonly retries?: unknown };
-  const retries = typeof told === 'number' ? told : 0;
+  const { retries: retriesHeader } = (objectIn(message.text)?.['headers'] ?? {}) as { readonly retries?: unknown };
+  const retries = typeof retriesHeader === 'number' ? retriesHeader : 0;
   return {
     ...taskObject('TaskAttempt', namespace, attemptName({ id, retries, beganAtMs: dueAtMs })),
     ...{ task, taskId: id, state: 'Scheduled', queue, retries, dueTime: timeOf(dueAtMs) },

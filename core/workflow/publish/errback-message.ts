@@ -52,7 +52,7 @@ interface CarrierTarget {
 /** Builds the call of the built-in Celery task that calls the errback (`core/celery/carrier.ts`). */
 export function carriedErrback(errback: Errback, { storedId, handlerId, queue }: CarrierTarget): CarrierCall {
   const { plan, step, own, rootId } = errback;
-  const { id, call } = toldOf(errback);
+  const { id, call } = reportedCallOf(errback);
   const texts = encodeCarrier({
     groupId: rootId,
     failed: { id: storedId, task: call.task, argsText: listText(call.args), kwargsText: call.kwargs },
@@ -77,7 +77,7 @@ export function carriedErrback(errback: Errback, { storedId, handlerId, queue }:
 }
 
 /** Returns the call that is reported to the errback as the one that failed. */
-function toldOf({ plan, step, member, failed, failedId: id }: Errback): { readonly id: string; readonly call: Call } {
+function reportedCallOf({ plan, step, member, failed, failedId: id }: Errback): { readonly id: string; readonly call: Call } {
   const body = sentMessageOf(plan, { step: step.index, member })?.inPlaceOf;
   return body === undefined ? { id, call: failed.call } : { id: body.id ?? id, call: body };
 }
@@ -89,7 +89,7 @@ function hintOf({ plan, step, member, failedId }: Errback): FailureHint {
 
 /** The `request` as JSON: the fields of Celery's `Context` that errbacks usually read. */
 function requestText(errback: Errback): JsonText {
-  const { id, call } = toldOf(errback);
+  const { id, call } = reportedCallOf(errback);
   const fixed = { id, task: call.task, retries: 0, root_id: errback.rootId, parent_id: null };
   return objectText(
     new Map([

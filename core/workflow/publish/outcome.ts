@@ -9,7 +9,7 @@ import { endedTaskId, type RunIdentity } from './message.ts';
 import { hasEnded, readSlot, slotStateAt } from '../state/slots.ts';
 
 /** Maximum number of failed task ids in an outcome. */
-const toldFailures = 100;
+const maxReportedFailures = 100;
 
 /** If the root has not ended yet, returns the outcome that the run would have now. */
 export function outcomeOf(run: RunIdentity, view: RunView): RunOutcome {
@@ -23,7 +23,7 @@ export function outcomeOf(run: RunIdentity, view: RunView): RunOutcome {
 function failedIds(run: RunIdentity, { plan, state, evaluation }: RunView): readonly string[] {
   const ids: string[] = [];
   forEachSlot(plan, state.maps, (step, member, at) => {
-    if (ids.length >= toldFailures || step.role !== 'Member' || evaluation.states[at] !== 'Failed') return;
+    if (ids.length >= maxReportedFailures || step.role !== 'Member' || evaluation.states[at] !== 'Failed') return;
     if (step.kind !== 'Task' && (!hasEnded(slotStateAt(state.slots, at)) || hasGivenUp(state.slots, at))) return;
     ids.push(endedTaskId(run, { step: step.index, member }, readSlot(state.slots, at)));
   });

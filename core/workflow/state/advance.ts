@@ -231,9 +231,9 @@ function nextKept(
   return new Map<number, KeptText>([...[...kept].filter(([at]) => !isForgotten(at)), ...texts]);
 }
 
-function nextLedger(ledger: StoredRun['ledger'], told: AdvanceRequest['ledger']): StoredRun['ledger'] {
-  if (told.length === 0) return ledger;
-  const all = new Map([...ledger, ...told.map(({ queue, held }) => [queue, held] as const)]);
+function nextLedger(ledger: StoredRun['ledger'], changed: AdvanceRequest['ledger']): StoredRun['ledger'] {
+  if (changed.length === 0) return ledger;
+  const all = new Map([...ledger, ...changed.map(({ queue, held }) => [queue, held] as const)]);
   return new Map([...all].filter(([, held]) => held > 0));
 }
 

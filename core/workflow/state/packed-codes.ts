@@ -21,7 +21,7 @@ interface Stretch {
  * How many of the most frequent codes go into palettes. All others are listed individually as exceptions. `packCodes`
  * tries each size and takes the shortest result.
  */
-const kindsTold = [1, 2, 4, 16] as const;
+const paletteSizes = [1, 2, 4, 16] as const;
 
 /**
  * Long sequences of equal codes take almost no space. Mixed ones take one bit each for two distinct values, two bits
@@ -31,9 +31,9 @@ export function packCodes(numbers: PackedNumbers, codes: Uint16Array): void {
   // Tables for all 65,536 codes would cost more than packing a small run.
   const tableSize = codes.reduce((most, code) => Math.max(most, code), 0) + 1;
   const frequent = byFrequency(codes, tableSize);
-  const enough = kindsTold.findIndex((kinds) => kinds >= frequent.length);
-  const ways = kindsTold
-    .slice(0, enough === -1 ? kindsTold.length : enough + 1)
+  const enough = paletteSizes.findIndex((kinds) => kinds >= frequent.length);
+  const ways = paletteSizes
+    .slice(0, enough === -1 ? paletteSizes.length : enough + 1)
     .map((kinds) => packedWith(codes, frequent.slice(0, kinds), tableSize));
   const shortest = ways.reduce((best, way) => (way.bytes.length < best.bytes.length ? way : best));
   numbers.add(codes.length);
@@ -51,15 +51,15 @@ function byFrequency(codes: Uint16Array, tableSize: number): readonly number[] {
   return found.sort((a, b) => (counts[b] ?? 0) - (counts[a] ?? 0));
 }
 
-function packedWith(codes: Uint16Array, told: readonly number[], tableSize: number): PackedNumbers {
+function packedWith(codes: Uint16Array, frequentCodes: readonly number[], tableSize: number): PackedNumbers {
   const numbers = new PackedNumbers();
-  const isTold = new Uint8Array(tableSize);
-  for (const code of told) isTold[code] = 1;
+  const isFrequent = new Uint8Array(tableSize);
+  for (const code of frequentCodes) isFrequent[code] = 1;
   const layer = codes.slice();
   const others: number[] = [];
   for (const [at, code] of codes.entries()) {
-    if (isTold[code] === 1) continue;
-    layer[at] = told[0] ?? 0;
+    if (isFrequent[code] === 1) continue;
+    layer[at] = frequentCodes[0] ?? 0;
     others.push(at);
   }
   for (const stretch of stretchesOf(layer)) packStretch(numbers, layer, stretch);

@@ -13,10 +13,10 @@ export function detailedProgress(
   view: RunView,
   reports: Reports,
 ): string | undefined {
-  const parts = [...reports].flatMap(([at, told]) =>
-    told.done === undefined || !told.total || !isRunning(view, at, told.attempt)
+  const parts = [...reports].flatMap(([at, report]) =>
+    report.done === undefined || !report.total || !isRunning(view, at, report.attempt)
       ? []
-      : [Math.min(1, told.done / told.total)],
+      : [Math.min(1, report.done / report.total)],
   );
   if (parts.length === 0) return undefined;
   const mean = parts.reduce((sum, part) => sum + part, 0) / parts.length;

@@ -28,7 +28,7 @@ export interface StatusTimes {
   readonly isAwaited?: boolean | undefined;
 }
 
-interface News {
+interface WriteTrigger {
   readonly is: (shown: WorkflowStatus, next: WorkflowStatus, times: StatusTimes) => boolean;
   /** Minimum time since the last write, given the run's age. The older a run is, the less a short delay matters. */
   readonly pauseMs: (ageMs: number) => number;
@@ -38,7 +38,7 @@ interface News {
  * Which differences are worth a write, and how soon. With these intervals the status of a one-hour run is written about
  * thirty times, whatever its size.
  */
-const news: readonly News[] = [
+const writeTriggers: readonly WriteTrigger[] = [
   { is: hasTurned, pauseMs: () => leastPauseMs },
   { is: (_shown, _next, { isAwaited }) => isAwaited === true, pauseMs: () => leastPauseMs },
   { is: hasFallenSilent, pauseMs: () => leastPauseMs },
@@ -67,7 +67,7 @@ const news: readonly News[] = [
 export function statusDue(shown: WorkflowStatus | undefined, next: WorkflowStatus, times: StatusTimes): StatusDue {
   if (shown?.state === undefined || next.finishedAt !== undefined) return { write: 'Now' };
   const ageMs = times.nowMs - (times.begunAtMs ?? times.nowMs);
-  const pauses = news.filter(({ is }) => is(shown, next, times)).map(({ pauseMs }) => pauseMs(ageMs));
+  const pauses = writeTriggers.filter(({ is }) => is(shown, next, times)).map(({ pauseMs }) => pauseMs(ageMs));
   if (pauses.length === 0) return { write: 'No' };
   const leftMs = Math.min(...pauses) - (times.nowMs - (times.writtenAtMs ?? 0));
   return leftMs <= 0 ? { write: 'Now' } : { write: 'Later', afterMs: leftMs };
@@ -78,8 +78,8 @@ export function statusDue(shown: WorkflowStatus | undefined, next: WorkflowStatu
  * they did not. Separate from `statusDue`, because the caller limits how many statuses are written for this reason.
  */
 export function reportDueMs(shown: WorkflowStatus | undefined, next: WorkflowStatus): number | undefined {
-  const isNews = next.detailedProgress !== shown?.detailedProgress || told(shown) !== told(cutAs(shown, next));
-  return isNews ? limits.reportSeconds * 1_000 : undefined;
+  const hasChanged = next.detailedProgress !== shown?.detailedProgress || reportedProgressOf(shown) !== reportedProgressOf(cutAs(shown, next));
+  return hasChanged ? limits.reportSeconds * 1_000 : undefined;
 }
 
 /**
@@ -93,7 +93,7 @@ function cutAs(shown: WorkflowStatus | undefined, next: WorkflowStatus): Workflo
     : { ...next, steps: next.steps.slice(0, length) };
 }
 
-function told({ steps = [] }: WorkflowStatus = {}): string {
+function reportedProgressOf({ steps = [] }: WorkflowStatus = {}): string {
   return steps.flatMap(({ id, report, progress }) => (report === undefined ? [] : [id, report, progress])).join(' ');
 }
 

@@ -116,9 +116,9 @@ const failed: ReadonlySet<SlotState> = new Set(['Failed', 'Continued', 'Cancelle
 
 function workerAt({ view, workers }: WhereSource, stepMember: StepMember, at: number): Pick<Whereabouts, 'pool' | 'worker'> {
   const { state, attempt } = readSlot(view.state.slots, at);
-  const heard = workers?.get(at);
+  const reported = workers?.get(at);
   const said = failed.has(state) ? failureAt(view, stepMember).worker : undefined;
-  const worker = said ?? (heard?.attempt === attempt ? heard.worker : undefined);
+  const worker = said ?? (reported?.attempt === attempt ? reported.worker : undefined);
   return worker === undefined ? {} : shownWorker(worker);
 }
 

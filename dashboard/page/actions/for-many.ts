@@ -34,12 +34,12 @@ export function runningAll(actions: readonly Pick<RowAction, 'name' | 'run'>[]):
   let left = actions;
   return async (report) => {
     let done = actions.length - left.length;
-    const tell = (): void => report?.(progressWords(done, actions.length));
-    tell();
+    const reportProgress = (): void => report?.(progressWords(done, actions.length));
+    reportProgress();
     const answers = await askEach(left, async ({ run }) => {
       await run();
       done += 1;
-      tell();
+      reportProgress();
     });
     const refusals = left.flatMap((action, at) => {
       const answer = answers[at];

@@ -2,12 +2,12 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { addressWith, parseRoute, type Route, type Query } from './routes.ts';
 
-function subscribe(tell: () => void): () => void {
-  window.addEventListener('hashchange', tell);
-  window.addEventListener('popstate', tell);
+function subscribe(listener: () => void): () => void {
+  window.addEventListener('hashchange', listener);
+  window.addEventListener('popstate', listener);
   return () => {
-    window.removeEventListener('hashchange', tell);
-    window.removeEventListener('popstate', tell);
+    window.removeEventListener('hashchange', listener);
+    window.removeEventListener('popstate', listener);
   };
 }
 

@@ -1,7 +1,7 @@
 // The request loop behind `useRemote`. It fetches one resource repeatedly, never runs two requests at the same time,
 // and backs off when the server is slow.
 
-interface Heard<Value> {
+interface PollCallbacks<Value> {
   readonly done: (value: Value) => void;
   readonly failed: (error: unknown) => void;
 }
@@ -15,7 +15,7 @@ const REST_FACTOR = 4;
  */
 export class Reading<Value> {
   readonly #read: (signal: AbortSignal) => Promise<Value>;
-  readonly #heard: Heard<Value>;
+  readonly #callbacks: PollCallbacks<Value>;
   readonly #stopped = new AbortController();
   readonly #nowMs: () => number;
   #isBusy = false;
@@ -24,11 +24,11 @@ export class Reading<Value> {
 
   constructor(
     read: (signal: AbortSignal) => Promise<Value>,
-    heard: Heard<Value>,
+    callbacks: PollCallbacks<Value>,
     nowMs = (): number => performance.now(),
   ) {
     this.#read = read;
-    this.#heard = heard;
+    this.#callbacks = callbacks;
     this.#nowMs = nowMs;
   }
 
@@ -58,9 +58,9 @@ export class Reading<Value> {
       const beganMs = this.#nowMs();
       try {
         const value = await this.#read(signal);
-        if (!isStopped()) this.#heard.done(value);
+        if (!isStopped()) this.#callbacks.done(value);
       } catch (error) {
-        if (!isStopped()) this.#heard.failed(error);
+        if (!isStopped()) this.#callbacks.failed(error);
       }
       const endedMs = this.#nowMs();
       this.#restsUntilMs = endedMs + REST_FACTOR * (endedMs - beganMs);

@@ -6,15 +6,15 @@ const listeners = new Set<() => void>();
 let timer: ReturnType<typeof setInterval> | undefined;
 let now = Date.now();
 
-function subscribe(tell: () => void): () => void {
-  listeners.add(tell);
+function subscribe(onTick: () => void): () => void {
+  listeners.add(onTick);
   timer ??= setInterval(() => {
     if (document.hidden) return;
     now = Date.now();
     for (const listener of [...listeners]) listener();
   }, 1_000);
   return () => {
-    listeners.delete(tell);
+    listeners.delete(onTick);
     if (listeners.size > 0) return;
     clearInterval(timer);
     timer = undefined;

@@ -32,10 +32,10 @@ interface VirtualTableProps<Row> {
 const HEAD_HEIGHT = 33;
 
 const narrow = window.matchMedia('(max-width: 760px)');
-const subscribe = (tell: () => void): (() => void) => {
-  narrow.addEventListener('change', tell);
+const subscribe = (listener: () => void): (() => void) => {
+  narrow.addEventListener('change', listener);
   return () => {
-    narrow.removeEventListener('change', tell);
+    narrow.removeEventListener('change', listener);
   };
 };
 

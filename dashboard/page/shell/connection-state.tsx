@@ -12,9 +12,9 @@ export function ConnectionState() {
   const { phase, heardAtMs } = useCell(connection);
   const now = useNow();
   const isStale = heardAtMs !== undefined && now - heardAtMs > SLOW_MS;
-  const heard = heardAtMs === undefined ? '' : `Last heard ${agoWords(now - heardAtMs)}`;
+  const lastUpdate = heardAtMs === undefined ? '' : `Last heard ${agoWords(now - heardAtMs)}`;
   const text =
-    phase === 'Live' ? (isStale ? heard : 'Live') : phase === 'Connecting' ? 'Connecting…' : heard || 'Not connected';
+    phase === 'Live' ? (isStale ? lastUpdate : 'Live') : phase === 'Connecting' ? 'Connecting…' : lastUpdate || 'Not connected';
   return <span className={`connection connection-${phase === 'Live' && !isStale ? 'live' : 'off'}`}>{text}</span>;
 }
 

@@ -33,7 +33,7 @@ export class RowStream {
   readonly #options: RowStreamOptions;
   readonly #topics: ReadonlyMap<Topic, TopicChanges>;
   #wake = (): void => undefined;
-  #hasNews = true;
+  #hasChanges = true;
   #checkAtMs = 0;
 
   constructor(options: RowStreamOptions) {
@@ -50,9 +50,9 @@ export class RowStream {
       this.#checkAtMs = timers.nowMs() + checkMs;
       await this.#review();
       while (!signal.aborted) {
-        this.#hasNews = false;
-        await this.#sendNews();
-        await this.#news();
+        this.#hasChanges = false;
+        await this.#sendChanges();
+        await this.#waitForChanges();
         await rest(timers, mergeMs, signal);
         if (!(await this.#isAllowedOn())) return;
       }
@@ -63,20 +63,20 @@ export class RowStream {
 
   #onChange(change: RowChange): void {
     if (this.#topics.get(change.topic)?.record(change) !== true) return;
-    this.#hasNews = true;
+    this.#hasChanges = true;
     this.#wake();
   }
 
-  async #sendNews(): Promise<void> {
+  async #sendChanges(): Promise<void> {
     for (const changes of this.#topics.values()) {
       for (let event = changes.next(); event !== undefined; event = changes.next()) await this.#options.send(event);
     }
   }
 
   /** Resolves when there is something to send, or when the next check of token and permissions is due. */
-  async #news(): Promise<void> {
+  async #waitForChanges(): Promise<void> {
     const { signal, timers } = this.#options;
-    if (this.#hasNews) return;
+    if (this.#hasChanges) return;
     const quiet = new AbortController();
     const woken = new Promise<void>((resolve) => (this.#wake = resolve));
     const due = rest(timers, Math.max(0, this.#checkAtMs - timers.nowMs()), AbortSignal.any([signal, quiet.signal]));

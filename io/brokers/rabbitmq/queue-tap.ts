@@ -73,7 +73,7 @@ export class QueueTap {
   #woken: AmqpDelivery[] = [];
   #listening: Promise<void> = Promise.resolve();
   /** The messages that were pushed to the latest consumer of `listen`, until they are released. */
-  #heard: AmqpDelivery[] = [];
+  #unreleased: AmqpDelivery[] = [];
   readonly #resending = new Set<Promise<void>>();
   readonly #prefetches = new WeakMap<Channel, number>();
 
@@ -101,7 +101,7 @@ export class QueueTap {
 
   /** How many messages count against the prefetch of the consumer that `listen` started. */
   get unreleased(): number {
-    return this.#heard.length;
+    return this.#unreleased.length;
   }
 
   /**
@@ -120,9 +120,9 @@ export class QueueTap {
   }
 
   /** Consumes until the signal aborts, and calls `onMessage` for each message. At most `prefetch` are unreleased. */
-  listen(signal: AbortSignal, prefetch: number, heard: () => void): void {
+  listen(signal: AbortSignal, prefetch: number, onMessage: () => void): void {
     const before = this.#listening;
-    this.#listening = before.then(() => this.#listen(signal, prefetch, heard));
+    this.#listening = before.then(() => this.#listen(signal, prefetch, onMessage));
   }
 
   /**
@@ -158,7 +158,7 @@ export class QueueTap {
     // The server has already requeued what it delivered on a closed channel.
     if (origin === undefined) return;
     this.#origins.delete(delivery);
-    this.#heard = this.#heard.filter((each) => each !== delivery);
+    this.#unreleased = this.#unreleased.filter((each) => each !== delivery);
     if (how === 'Done') answer(origin, 'ack');
     else if (returnsOf(origin.message) < MOST_RETURNS) answer(origin, 'nack');
     else this.#resend(delivery, origin);
@@ -214,10 +214,10 @@ export class QueueTap {
     return this.#woken.splice(0, count);
   }
 
-  async #listen(signal: AbortSignal, prefetch: number, heard: () => void): Promise<void> {
+  async #listen(signal: AbortSignal, prefetch: number, onMessage: () => void): Promise<void> {
     while (!signal.aborted) {
       try {
-        await this.#consume(signal, prefetch, heard);
+        await this.#consume(signal, prefetch, onMessage);
       } catch {
         // The queue is missing, or the connection has broken, which reports that itself.
       }
@@ -225,10 +225,10 @@ export class QueueTap {
     }
   }
 
-  async #consume(signal: AbortSignal, prefetch: number, heard: () => void): Promise<void> {
+  async #consume(signal: AbortSignal, prefetch: number, onMessage: () => void): Promise<void> {
     const channel = await this.#channel.get();
     await this.#prefetch(channel, prefetch);
-    this.#heard = [];
+    this.#unreleased = [];
     const ended = Promise.withResolvers<undefined>();
     const end = (): void => ended.resolve(undefined);
     channel.once('close', end);
@@ -241,8 +241,8 @@ export class QueueTap {
       }
       const delivery = this.#received(channel, message);
       this.#woken.push(delivery);
-      this.#heard.push(delivery);
-      heard();
+      this.#unreleased.push(delivery);
+      onMessage();
     });
     if (!signal.aborted) await ended.promise;
     channel.off('close', end);

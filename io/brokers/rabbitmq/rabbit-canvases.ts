@@ -79,7 +79,7 @@ export class RabbitCanvases implements CanvasBroker {
     return new Set();
   }
 
-  async hearRevokes(revoked: RevokeListener): Promise<void> {
+  async subscribeToRevokes(revoked: RevokeListener): Promise<void> {
     await this.#control.listen('canvases@arpeggio-operator', (request) => {
       if (request.method === 'revoke') revoked(revokedIds(request), terminates(request));
       return undefined;

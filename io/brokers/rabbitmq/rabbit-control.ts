@@ -47,7 +47,7 @@ export class RabbitControl {
   /** Resolves once the subscription is first active. Rejects if the account may not subscribe. */
   async listen(nodename: string, answer: ControlAnswer): Promise<void> {
     const exchanges = new CeleryExchanges();
-    const heard = Promise.withResolvers<undefined>();
+    const subscribed = Promise.withResolvers<undefined>();
     let refusals = 0;
     const setup = async (channel: Channel): Promise<void> => {
       try {
@@ -67,15 +67,15 @@ export class RabbitControl {
           { noAck: true },
         );
         refusals = 0;
-        heard.resolve(undefined);
+        subscribed.resolve(undefined);
       } catch (error) {
         if (isLocked(error)) refusals += 1;
-        if (isForbidden(error)) heard.reject(forbidden(error));
+        if (isForbidden(error)) subscribed.reject(forbidden(error));
         throw error;
       }
     };
     this.#open.push(this.#options.transport.channel(setup));
-    await heard.promise;
+    await subscribed.promise;
   }
 
   async close(): Promise<void> {

@@ -87,7 +87,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
       await books.revoke(ids);
     },
     ask: (ids) => workers.ask(ids),
-    hearShutdowns: (listener) => workers.hearShutdowns(listener),
+    subscribeToShutdowns: (listener) => workers.subscribeToShutdowns(listener),
     retire: (podUid, end, upTo) => thenSend(books.retire(podUid, end, upTo)),
     takeBack: (podUid) => thenSend(books.takeBack(podUid)),
     readDepths: (wanted) => readDepths({ ...options, left, queues, parking }, wanted),

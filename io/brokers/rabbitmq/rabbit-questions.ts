@@ -59,7 +59,7 @@ export class RabbitQuestions implements AsksWorkers {
     try {
       for (const [at, question] of questions.entries()) {
         const reply = { routingKey: this.#routingKey, ticket: tickets[at] ?? '' };
-        await this.tell({ ...question, destination: undefined, pattern: undefined, reply });
+        await this.broadcast({ ...question, destination: undefined, pattern: undefined, reply });
       }
       const silent = await this.#silentAfterAll(tickets);
       const replies = tickets.map((ticket) => this.#replies.get(ticket) ?? []);
@@ -72,7 +72,7 @@ export class RabbitQuestions implements AsksWorkers {
   }
 
   /** Sends a request to all workers. Resolves when RabbitMQ has confirmed it. Throws `BrokerUnavailable`. */
-  async tell(request: ControlRequest): Promise<void> {
+  async broadcast(request: ControlRequest): Promise<void> {
     const channel = await this.#connected();
     const publication = publicationOf(encodeControlRequest(request, randomUUID()));
     await new Promise<void>((resolve, reject) => {
@@ -103,7 +103,7 @@ export class RabbitQuestions implements AsksWorkers {
     await exchanges.use(channel, replyExchange);
     const { queue } = await channel.assertQueue('', { exclusive: true });
     await channel.bindQueue(queue, replyExchange, this.#routingKey);
-    await channel.consume(queue, (message) => message && this.#hear(receivedText(message)), { noAck: true });
+    await channel.consume(queue, (message) => message && this.#onReply(receivedText(message)), { noAck: true });
     channel.once('close', () => (this.#channel = Promise.withResolvers()));
     this.#channel.resolve(channel);
     this.#refusal = undefined;
@@ -121,7 +121,7 @@ export class RabbitQuestions implements AsksWorkers {
     return channel;
   }
 
-  #hear(text: string): void {
+  #onReply(text: string): void {
     const reply = decodeControlReply(text);
     if (reply === undefined) return;
     this.#workers.markSeen(reply.nodename);

@@ -26,12 +26,12 @@ export function scheduleOnRabbit({ transport, queues, ...redis }: RabbitSchedule
     sampleEtas: (queue) => sampleEtasOnRabbit({ ...redis, transport }, queue),
     upcoming: (queue, withinMs) => schedule.upcoming(queue, withinMs),
     turn: (queue, isOn) => schedule.turn(queue, isOn),
-    hearRevokes: (heard) => {
+    subscribeToRevokes: (onRevoke) => {
       const control = new RabbitControl({ transport, isUnnamed: true });
       // If the account may not subscribe, only workers record revokes.
       control
         .listen('operator@arpeggio', (request) => {
-          if (isRevoke(request)) heard(request);
+          if (isRevoke(request)) onRevoke(request);
         })
         .catch(() => undefined);
       return () => void control.close();

@@ -53,7 +53,7 @@ export function openRabbitWorkers({ transport, client, prefix, settleMs }: Rabbi
   let isListening = false;
   const events = transport.channel(async (channel) => {
     await exchanges.use(channel, eventExchange);
-    await hearWorkers(
+    await subscribeToWorkerEvents(
       channel,
       (text) => {
         const leaving = leavingNodename(text);
@@ -72,10 +72,10 @@ export function openRabbitWorkers({ transport, client, prefix, settleMs }: Rabbi
     revoke: async (ids, terminate = true) => {
       for (const part of chunksOf([...ids], IDS_A_REQUEST)) {
         const request = revokeRequest(part);
-        await questions.tell({ ...request, arguments: { ...request.arguments, terminate } });
+        await questions.broadcast({ ...request, arguments: { ...request.arguments, terminate } });
       }
     },
-    hearShutdowns: (listener) => {
+    subscribeToShutdowns: (listener) => {
       listeners.add(listener);
       if (isListening) listener.missed();
       return () => listeners.delete(listener);
@@ -90,7 +90,7 @@ export function openRabbitWorkers({ transport, client, prefix, settleMs }: Rabbi
  * Calls `onOffline` with the event of each worker that shuts down, and `onSeen` with the nodename of every other worker
  * event.
  */
-async function hearWorkers(
+async function subscribeToWorkerEvents(
   channel: Channel,
   left: (text: string) => void,
   seen: (nodename: string) => void,

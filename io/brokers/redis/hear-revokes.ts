@@ -5,9 +5,9 @@ import { canvasListener } from './canvas-listener.ts';
 import type { RedisControl } from './redis-control.ts';
 
 /** Calls `onRevoke` with each revoke that is sent to all workers. Rejects if the account may not subscribe. */
-export function hearRevokesBy(control: RedisControl, heard: (request: ControlRequest) => void): Promise<void> {
+export function subscribeToRedisRevokes(control: RedisControl, onRevoke: (request: ControlRequest) => void): Promise<void> {
   return control.listen(canvasListener, (request) => {
-    if (isRevoke(request)) heard(request);
+    if (isRevoke(request)) onRevoke(request);
     // Reply only to the operator's own commands. Other clients must not see a worker here.
     return request.reply?.routingKey.startsWith('arpeggio-') === true ? {} : undefined;
   });

@@ -54,19 +54,19 @@ export interface QueueListsOptions {
 export class QueueLists {
   readonly #client: QueueListsOptions['client'];
   readonly #keys: BrokerKeys;
-  readonly #told: PriorityLists | undefined;
+  readonly #configured: PriorityLists | undefined;
   readonly #learned = new Map<string, ReadonlySet<string>>();
   readonly #learnedAtMs = new Map<string, number>();
 
   constructor({ client, prefix, told }: QueueListsOptions) {
     this.#client = client;
     this.#keys = new BrokerKeys(prefix);
-    this.#told = told;
+    this.#configured = told;
   }
 
   /** The list for a message to Arpeggio's workers, and to Celery workers as the connection describes them. */
   listFor(queue: string, priority: number): string {
-    return this.#keys.list(queueKey(queue, priority, this.#told));
+    return this.#keys.list(queueKey(queue, priority, this.#configured));
   }
 
   /**
@@ -75,14 +75,14 @@ export class QueueLists {
    */
   listForCelery(queue: string, priority: number): string {
     const [separator, ...others] = this.#learned.get(queue) ?? [];
-    if (this.#told !== undefined || separator === undefined || others.length > 0) return this.listFor(queue, priority);
+    if (this.#configured !== undefined || separator === undefined || others.length > 0) return this.listFor(queue, priority);
     // An application that reads all ten steps also reads kombu's default steps.
     return this.#keys.list(queueKey(queue, priority, { ...usualPriorityLists, separator }));
   }
 
   /** Whether the queue's Celery workers read this list. True as well if nothing is known about them. */
   isReadByCelery(queue: string, list: string): boolean {
-    if (this.#told !== undefined) return queueKeys(queue, this.#told).some((name) => this.#keys.list(name) === list);
+    if (this.#configured !== undefined) return queueKeys(queue, this.#configured).some((name) => this.#keys.list(name) === list);
     const [separator, ...others] = this.#learned.get(queue) ?? [];
     if (separator === undefined || others.length > 0) return true;
     return possibleQueueKeys(queue, [separator]).some((name) => this.#keys.list(name) === list);
@@ -111,7 +111,7 @@ export class QueueLists {
   /** The separators that may occur between the names of these queues and their priority steps. */
   separators(queues: readonly string[]): ReadonlySet<string> {
     const learned = queues.flatMap((queue) => [...(this.#learned.get(queue) ?? [])]);
-    const { separator } = this.#told ?? usualPriorityLists;
+    const { separator } = this.#configured ?? usualPriorityLists;
     return new Set([usualPriorityLists.separator, separator, ...learned]);
   }
 

@@ -20,7 +20,7 @@ import {
 import { DeclaredTasks, type DeclaredAnswer, type PoolApps } from '../declared-tasks.ts';
 import { revokedBefore } from '../revoked-before.ts';
 import { answered } from './answered.ts';
-import { hearRevokesBy } from './hear-revokes.ts';
+import { subscribeToRedisRevokes } from './hear-revokes.ts';
 import { ListAlarms } from './list-alarms.ts';
 import { ListSearch } from './list-search.ts';
 import { findOversized, removeOversized } from './oversized-message.ts';
@@ -158,8 +158,8 @@ export class RedisCanvases implements CanvasBroker {
     return this.#broker.withdraw(queue, ids, found);
   }
 
-  hearRevokes(revoked: RevokeListener): Promise<void> {
-    return hearRevokesBy(this.#control, (request) => {
+  subscribeToRevokes(revoked: RevokeListener): Promise<void> {
+    return subscribeToRedisRevokes(this.#control, (request) => {
       const ids = revokedIds(request);
       if (ids.length > 0 && request.method !== revokeUniqueCommand) revoked(ids, terminates(request));
     });

@@ -52,20 +52,20 @@ export class RedisControl {
       if (request.ok && isMeant(nodename, request.value)) void this.#respond(nodename, request.value, answer);
     });
     const channel = this.#keys.channel(this.#options.db, controlExchange);
-    const heard = Promise.withResolvers<undefined>();
+    const subscribed = Promise.withResolvers<undefined>();
     const subscribe = (): void => {
       // If the connection broke, the next `ready` subscribes again.
       subscriber.subscribe(channel).then(
-        () => heard.resolve(undefined),
+        () => subscribed.resolve(undefined),
         (cause: unknown) => {
           const isRefused = cause instanceof Error && cause.name === 'ReplyError';
-          if (isRefused) heard.reject(new BrokerUnavailable(cause.message, { cause, isRefusal: true }));
+          if (isRefused) subscribed.reject(new BrokerUnavailable(cause.message, { cause, isRefusal: true }));
         },
       );
     };
     subscriber.on('ready', subscribe);
     if (subscriber.status === 'ready') subscribe();
-    await heard.promise;
+    await subscribed.promise;
   }
 
   close(): void {

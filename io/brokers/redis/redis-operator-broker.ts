@@ -11,7 +11,7 @@ import { revokesOnRedis } from '../revokes/redis-revokes.ts';
 import type { OperatorSchedule } from '../schedule.ts';
 import { answered } from './answered.ts';
 import { CeleryHoldings } from './celery-holdings.ts';
-import { hearRevokesBy } from './hear-revokes.ts';
+import { subscribeToRedisRevokes } from './hear-revokes.ts';
 import { DeathCauses } from './death-causes.ts';
 import { heldIds, heldMessage } from './held-ids.ts';
 import { addressesOf, pushedMessage } from './queue-address.ts';
@@ -24,7 +24,7 @@ import { RedisCanvases } from './redis-canvases.ts';
 import { contentsOnRedis } from './redis-contents.ts';
 import { RedisControl } from './redis-control.ts';
 import { RedisSchedule } from './redis-schedule.ts';
-import { hearShutdownNotices } from './redis-shutdown-notices.ts';
+import { subscribeToShutdownNotices } from './redis-shutdown-notices.ts';
 import { sampleEtasIn } from './sample-etas.ts';
 import { answerWhereKnown } from './unknown-tasks.ts';
 import { withCelery } from './with-celery.ts';
@@ -78,8 +78,8 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
     ...depthReaders(options, lists, schedule),
     setAside: (queue, ids, forMs) => new RedisKeyQueues({ client, prefix, lists }).setAside(queue, ids, forMs),
     maintainKeyQueues: (queue) => new RedisKeyQueues({ client, prefix, lists }).tend(queue, SOON_MS),
-    hearShutdowns: ({ left, missed, refused = () => undefined }) =>
-      hearShutdownNotices({ openSubscriber, db, prefix, left, missed, refused }),
+    subscribeToShutdowns: ({ left, missed, refused = () => undefined }) =>
+      subscribeToShutdownNotices({ openSubscriber, db, prefix, left, missed, refused }),
     hasLease: async (incarnation) => (await answered(client.exists(keys.lease(incarnation)))) === 1,
     keepEnds: (podUid, ends) => new DeathCauses(client, keys).keep(podUid, ends),
     ...heldByPods(options),
@@ -165,10 +165,10 @@ function scheduleOnRedis(
     sampleEtas: async (queue) => sampleEtasIn(options.client, await lists.filledListsOf(queue)),
     upcoming: (queue, withinMs) => schedule.upcoming(queue, withinMs),
     turn: (queue, isOn) => schedule.turn(queue, isOn),
-    hearRevokes: (heard) => {
+    subscribeToRevokes: (onRevoke) => {
       const control = new RedisControl(options);
       // If the account may not subscribe, only workers record revokes.
-      hearRevokesBy(control, heard).catch(() => undefined);
+      subscribeToRedisRevokes(control, onRevoke).catch(() => undefined);
       return () => control.close();
     },
   };

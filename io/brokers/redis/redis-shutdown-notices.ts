@@ -22,7 +22,7 @@ export interface RedisShutdownNoticesOptions {
 }
 
 /** Subscribes to the shutdown notices, and returns a function that unsubscribes. */
-export function hearShutdownNotices({
+export function subscribeToShutdownNotices({
   openSubscriber,
   db,
   prefix,

@@ -51,7 +51,7 @@ export class RedisWake {
   constructor(options: RedisWakeOptions) {
     this.#options = options;
     const { queues, openBlocking, keys } = options;
-    const hearBells = (client: Redis): Promise<unknown> | undefined => {
+    const awaitWakeLists = (client: Redis): Promise<unknown> | undefined => {
       const bells = this.#open().map((queue) => keys.bell(queue));
       return bells.length === 0 ? undefined : client.blpop(bells, BLOCK_SECONDS);
     };
@@ -60,7 +60,7 @@ export class RedisWake {
       const list = keys.list(queue);
       return this.#shut.has(queue) ? undefined : client.blmove(list, list, 'RIGHT', 'RIGHT', BLOCK_SECONDS);
     });
-    this.#watches = [hearBells, ...peeks].map((call) => ({ client: openBlocking(), call, isStanding: false }));
+    this.#watches = [awaitWakeLists, ...peeks].map((call) => ({ client: openBlocking(), call, isStanding: false }));
   }
 
   /**

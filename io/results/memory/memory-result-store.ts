@@ -53,7 +53,7 @@ export class MemoryResultStore implements ResultStore {
     return Promise.resolve();
   }
 
-  hear(listener: ResultListener, { ids = [engineIds] }: HearingOptions = {}): Hearing {
+  subscribe(listener: ResultListener, { ids = [engineIds] }: HearingOptions = {}): Hearing {
     const listening = { listener, patterns: ids.map(globOf) };
     queueMicrotask(() => {
       this.#listening.add(listening);
@@ -70,7 +70,7 @@ export class MemoryResultStore implements ResultStore {
     this.#texts.set(id, text);
     queueMicrotask(() => {
       for (const { listener, patterns } of this.#listening) {
-        if (patterns.some((pattern) => pattern.test(id))) listener.heard(id, text);
+        if (patterns.some((pattern) => pattern.test(id))) listener.onResult(id, text);
       }
     });
     return true;

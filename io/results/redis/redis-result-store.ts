@@ -128,13 +128,13 @@ export class RedisResultStore implements ResultStore {
     return (await this.#inParts(ids, (part) => Promise.all(part.map(read)))) as ReadonlyMap<string, string>[];
   }
 
-  hear(listener: ResultListener, { ids = [engineIds] }: HearingOptions = {}): Hearing {
+  subscribe(listener: ResultListener, { ids = [engineIds] }: HearingOptions = {}): Hearing {
     const subscriber = this.#options.openSubscriber();
     const prefixes = [this.#keyPrefix, ...this.#older.map(({ keyPrefix }) => keyPrefix)];
     subscriber.on('pmessageBuffer', (_pattern: unknown, channelBytes: Buffer, bytes: Buffer) => {
       const channel = channelBytes.toString('utf8');
       const prefix = prefixes.find((each) => channel.startsWith(each)) ?? '';
-      listener.heard(channel.slice(prefix.length), storedText(bytes));
+      listener.onResult(channel.slice(prefix.length), storedText(bytes));
     });
     const subscribeTo = (keyPrefix: string): Promise<unknown> =>
       // If the account's ACL names the channels by one pattern, it may subscribe only to exactly that pattern.
@@ -177,13 +177,13 @@ export class RedisResultStore implements ResultStore {
       if (open.length === 0) break;
       const found = await legacy.ask((keyPrefix) => look(keyPrefix, open));
       const byId = new Map(open.map((id, index) => [id, found?.[index]]));
-      if (found?.some((each) => each !== undefined) === true) this.#hearFromNow(legacy);
+      if (found?.some((each) => each !== undefined) === true) this.#activateLegacyPrefix(legacy);
       all = ids.map((id, index) => (hasEnded(byId.get(id)) ? byId.get(id) : (all[index] ?? byId.get(id))));
     }
     return all;
   }
 
-  #hearFromNow(legacy: LegacyKeyPrefix): void {
+  #activateLegacyPrefix(legacy: LegacyKeyPrefix): void {
     if (this.#activeLegacyPrefixes.has(legacy)) return;
     this.#activeLegacyPrefixes.add(legacy);
     for (const subscribe of this.#subscriptions) subscribe(legacy);

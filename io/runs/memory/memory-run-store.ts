@@ -56,7 +56,7 @@ export class MemoryRunStore implements RunStore {
       const { answer, next } = advance(stored, this.#fence(shardOf(run.run48)), request, this.#writing);
       if (next === undefined) return this.#given(answer);
       this.#write(run, next, request.fence);
-      this.#tell(run, request.ledger);
+      this.#setBacklogCounts(run, request.ledger);
       for (const { dispatch } of request.publishes) {
         if (dispatch.by === 'Store') this.#options.push(dispatch.destination, dispatch.message);
       }
@@ -73,7 +73,7 @@ export class MemoryRunStore implements RunStore {
       this.#registry.set(run.run48, run.uid);
       this.#leaveLedger(run);
       this.#write(run, next, request.fence);
-      this.#tell(
+      this.#setBacklogCounts(
         run,
         [...next.ledger].map(([queue, held]) => ({ queue, held })),
       );
@@ -175,7 +175,7 @@ export class MemoryRunStore implements RunStore {
   }
 
   /** Notifies all watchers that the server may have changed. */
-  tellChanged(): void {
+  notifyServerChanged(): void {
     for (const watcher of this.#watchers) watcher();
   }
 
@@ -221,7 +221,7 @@ export class MemoryRunStore implements RunStore {
     return this.#fences.get(shard) ?? 0;
   }
 
-  #tell({ uid, run48 }: RunKey, ledger: AdvanceRequest['ledger']): void {
+  #setBacklogCounts({ uid, run48 }: RunKey, ledger: AdvanceRequest['ledger']): void {
     for (const { queue, held } of ledger) {
       const key = `${shardOf(run48)}/${queue}/${uid}`;
       if (held > 0) this.#ledger.set(key, held);
@@ -232,7 +232,7 @@ export class MemoryRunStore implements RunStore {
   #leaveLedger(run: RunKey): void {
     const stored = this.#runs.get(run.uid);
     if (stored === undefined) return;
-    this.#tell(
+    this.#setBacklogCounts(
       run,
       [...stored.ledger.keys()].map((queue) => ({ queue, held: 0 })),
     );

@@ -40,9 +40,9 @@ export class CanvasResultController implements Controller {
   readonly name = 'canvas-result';
   readonly #deps: CanvasResultDeps;
   /** The result that was stored last, by the key of the Workflow. */
-  readonly #told = new Map<string, string>();
+  readonly #lastStored = new Map<string, string>();
   /** The revisions of outcomes that were stored before their runs were promoted to Workflows. */
-  readonly #toldRevs = new Map<string, number>();
+  readonly #storedRevs = new Map<string, number>();
   readonly #doubtfulUntilMs = new Map<string, number>();
   /** Deleted Workflows whose client may not have got an outcome yet. */
   readonly #deleted = new Map<string, Workflow>();
@@ -70,8 +70,8 @@ export class CanvasResultController implements Controller {
     if (workflow === undefined && deleted !== undefined) await this.#show(key, this.#ended(deleted));
     this.#deleted.delete(key);
     if (workflow !== undefined) return this.#show(key, workflow);
-    this.#told.delete(key);
-    this.#toldRevs.delete(key);
+    this.#lastStored.delete(key);
+    this.#storedRevs.delete(key);
     this.#doubtfulUntilMs.delete(key);
     return undefined;
   }
@@ -92,7 +92,7 @@ export class CanvasResultController implements Controller {
     await this.#cancelIfRevoked(workflow, canvas);
     if (isNewObjectless(workflow)) return undefined;
     const text = this.#isSilent(key, workflow) ? undefined : await this.#textOf(workflow, canvas, ports);
-    const again = text === undefined ? undefined : await this.#tell(workflow, { id: canvas.taskId, text }, ports);
+    const again = text === undefined ? undefined : await this.#storeResult(workflow, { id: canvas.taskId, text }, ports);
     if (again === undefined && !isLive(workflow)) await this.#deps.objectless.settle(workflow);
     return again;
   }
@@ -103,23 +103,23 @@ export class CanvasResultController implements Controller {
    */
   #isSilent(key: string, workflow: Workflow): boolean {
     const toldRev = isObjectless(workflow) ? workflow.objectless.toldRev : undefined;
-    if (toldRev !== undefined) this.#toldRevs.set(key, toldRev);
-    const wasTold = !isLive(workflow) && (this.#toldRevs.get(key) ?? -1) === workflow.status?.rev;
-    return isUnread(workflow) || (wasTold && !this.#doubtfulUntilMs.has(key));
+    if (toldRev !== undefined) this.#storedRevs.set(key, toldRev);
+    const wasStored = !isLive(workflow) && (this.#storedRevs.get(key) ?? -1) === workflow.status?.rev;
+    return isUnread(workflow) || (wasStored && !this.#doubtfulUntilMs.has(key));
   }
 
-  async #tell(
+  async #storeResult(
     workflow: Workflow,
     { id, text }: { readonly id: string; readonly text: string },
     { results }: CanvasPorts,
   ): Promise<Requeue | undefined> {
     const key = keyOf(workflow);
     const isDoubtful = (this.#doubtfulUntilMs.get(key) ?? 0) > this.#deps.nowMs();
-    const [stored] = isDoubtful ? await results.read([id]) : [this.#told.get(key)];
+    const [stored] = isDoubtful ? await results.read([id]) : [this.#lastStored.get(key)];
     const keepsEndsFrom = firstEndToKeep(workflow, isDoubtful);
     const expiresSeconds = isLive(workflow) ? undefined : secondsToKeepOwn(text, resultExpiryOf(workflow));
     if (stored !== text) await results.store([{ id, text, isForWorkers: true, keepsEndsFrom, expiresSeconds }]);
-    this.#told.set(key, text);
+    this.#lastStored.set(key, text);
     return isDoubtful ? { requeueAfterMs: lookAgainMs } : undefined;
   }
 
@@ -147,12 +147,12 @@ export class CanvasResultController implements Controller {
     const { status = {} } = workflow;
     if (isLive(workflow)) return progressText(taskId, { status, total: status.total ?? this.#totalOf(workflow) });
     const ageMs = this.#deps.nowMs() - Date.parse(status.finishedAt ?? '');
-    if (ageMs > toldWithinMs(workflow)) return undefined;
+    if (ageMs > outcomeAgeLimitMs(workflow)) return undefined;
     const stored = await this.#resultOf(workflow);
     const end = endText(taskId, { status, stored });
     const text = statusOf(end) === 'SUCCESS' ? end : withEndNumber(end, endNumberFor(workflow));
     // A run that has stored its outcome has also stored results under the client ids of its tasks.
-    if (stored === undefined && mayLackEnds(workflow, ageMs) && this.#told.get(keyOf(workflow)) !== text)
+    if (stored === undefined && mayLackEnds(workflow, ageMs) && this.#lastStored.get(keyOf(workflow)) !== text)
       await endIdsOfWorkflow(workflow, text, { ports, deps: this.#deps });
     return text;
   }
@@ -178,7 +178,7 @@ export class CanvasResultController implements Controller {
  * Maximum age of an outcome that is still stored. If no run ever started, nothing else stores results for the ids of
  * its tasks, so the longest time applies.
  */
-function toldWithinMs(workflow: Workflow): number {
+function outcomeAgeLimitMs(workflow: Workflow): number {
   if (workflow.status?.resultTaskId === undefined) return mostKeptMs;
   return Math.min(Math.max(keptMsOf(workflow), leastKeptMs), mostKeptMs);
 }

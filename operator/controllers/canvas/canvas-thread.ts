@@ -8,5 +8,5 @@ import { idsOfMessage, readCanvas, type CanvasFacts } from './read-canvas.ts';
 
 const { text, facts } = workerData as { readonly text: string; readonly facts: CanvasFacts };
 const reading = readCanvas(text, facts);
-const told = reading.is === 'End' ? { ...reading, end: { ...reading.end, given: idsOfMessage(text) } } : reading;
-parentPort?.postMessage(told, []);
+const reply = reading.is === 'End' ? { ...reading, end: { ...reading.end, given: idsOfMessage(text) } } : reading;
+parentPort?.postMessage(reply, []);

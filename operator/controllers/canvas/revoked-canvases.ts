@@ -22,7 +22,7 @@ export class RevokedCanvases {
   readonly #deps: Deps;
   readonly #listener: Listener;
   readonly #ids = new Set<string>();
-  readonly #heard = new WeakSet<CanvasPorts>();
+  readonly #subscribed = new WeakSet<CanvasPorts>();
 
   constructor(deps: Deps, listener: Listener) {
     this.#deps = deps;
@@ -35,8 +35,8 @@ export class RevokedCanvases {
 
   /** Subscribes to revokes on a connection until its ports are closed. Idempotent. */
   listen(ports: CanvasPorts): void {
-    if (this.#heard.has(ports)) return;
-    this.#heard.add(ports);
+    if (this.#subscribed.has(ports)) return;
+    this.#subscribed.add(ports);
     const { ref } = ports.connection;
     const warn = (message: string) => (error: unknown) => this.#deps.log.warn({ ...ref, err: error }, message);
     const revoked = (all: readonly string[], revoke: Revoke): void => {
@@ -51,7 +51,7 @@ export class RevokedCanvases {
     const earlier = (ids: readonly string[]): void =>
       revoked(ids, { atMs: 0, heardAtMs: this.#deps.nowMs(), terminates: false });
     ports.canvases
-      .hearRevokes((ids, terminates) => revoked(ids, { atMs: this.#deps.nowMs(), terminates }))
+      .subscribeToRevokes((ids, terminates) => revoked(ids, { atMs: this.#deps.nowMs(), terminates }))
       .then(
         // Celery's workers remember what was revoked while no operator was subscribed.
         () => ports.canvases.revokedBefore(earlier).catch(warn('canvases that were revoked before may still run')),

@@ -79,7 +79,7 @@ export async function takeCanvases(
     const end = reading.is === 'End' ? reading.end : made.has(name) ? undefined : await keep(reading, context);
     if (end === 'NoRoom') return end;
     if (end === undefined) made.add(name);
-    else await tellEnd(reading.id, end, context, ports);
+    else await reportRejection(reading.id, end, context, ports);
     await message.remove();
     for (const names of [made, tried]) names.delete(name);
     return end === undefined ? 'Workflow' : 'Ended';
@@ -90,7 +90,7 @@ export async function takeCanvases(
   return Promise.all(taking);
 }
 
-async function tellEnd(id: string, end: CanvasEnd, context: StoreContext, ports: CanvasPorts): Promise<void> {
+async function reportRejection(id: string, end: CanvasEnd, context: StoreContext, ports: CanvasPorts): Promise<void> {
   await endIdsOfMessage(context.text, end, { ports, deps: context.deps });
   await storeEnd(id, end, ports, resultExpiryIn(context.text));
   if (end.status === 'FAILURE') warnOfRefusal(id, end, context);
@@ -186,8 +186,8 @@ async function storeFromTemplate(reading: Wanted, call: TemplateCall, context: S
 
 function warnOnce(notes: readonly string[], { queue, deps, noted }: QueueContext & Pick<Intake, 'noted'>): void {
   if (notes.length === 0) return;
-  const news = notes.filter((note) => isNews(noted, `${keyOf(queue)} note `, note));
-  recordCanvasWarnings({ resource: resources.taskQueues, regarding: queue }, news, deps);
+  const newWarnings = notes.filter((note) => recordIfNew(noted, `${keyOf(queue)} note `, note));
+  recordCanvasWarnings({ resource: resources.taskQueues, regarding: queue }, newWarnings, deps);
 }
 
 /**
@@ -201,7 +201,7 @@ function warnOfRefusal(
 ): void {
   const why = cutText(plainLine(exceptionRepr(exception)), longestWhy);
   deps.log.warn({ taskQueue: keyOf(queue), taskId: cutText(id, longestWhy), why }, 'a canvas was refused');
-  if (!isNews(noted, `${keyOf(queue)} refusal `, why)) return;
+  if (!recordIfNew(noted, `${keyOf(queue)} refusal `, why)) return;
   deps.events.recordEvent({
     ...{ resource: resources.taskQueues, regarding: queue, type: 'Warning', action: 'Create' },
     ...{ reason: 'CanvasRefused', message: `a canvas does not run: ${why}` },
@@ -209,7 +209,7 @@ function warnOfRefusal(
 }
 
 /** Records the text and returns true, unless it was seen before or there are too many of its kind. */
-function isNews(noted: Set<string>, kind: string, text: string): boolean {
+function recordIfNew(noted: Set<string>, kind: string, text: string): boolean {
   if (noted.has(kind + text) || [...noted].filter((each) => each.startsWith(kind)).length >= maxWarningsPerKind) return false;
   noted.add(kind + text);
   return true;

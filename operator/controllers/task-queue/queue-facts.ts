@@ -14,7 +14,7 @@ import { wireNameOf } from '../../observed/routed-queue.ts';
 export function messagesKeptOf(
   queue: TaskQueue,
   state: ConnectionState,
-  told: BrokerFacts | undefined,
+  brokerFacts: BrokerFacts | undefined,
 ): Verdict | undefined {
   if (state.state !== 'Ready' || !state.connection.broker.traits.mayDropWaiting) return undefined;
   const { traits, readQueueFacts } = state.connection.broker;
@@ -22,9 +22,9 @@ export function messagesKeptOf(
   const judge = (known: Parameters<typeof judgeMessagesKept>[1]): Verdict =>
     judgeMessagesKept(queueName, known, { connection: queue.spec.connection, brokerName: traits.name });
   if (readQueueFacts === undefined) return judge({ state: 'NotAsked' });
-  if (told === undefined) return undefined;
-  if ('unavailable' in told) return judge({ state: 'Unavailable', message: told.unavailable });
-  const facts = told.queues.get(queueName);
+  if (brokerFacts === undefined) return undefined;
+  if ('unavailable' in brokerFacts) return judge({ state: 'Unavailable', message: brokerFacts.unavailable });
+  const facts = brokerFacts.queues.get(queueName);
   return facts === undefined ? undefined : judge({ state: 'Known', facts });
 }
 
@@ -39,6 +39,6 @@ export function withoutOutdated({ spec, status }: TaskQueue, state: ConnectionSt
 }
 
 /** How many messages of a queue are held by workers that have no in-flight record in Redis. */
-export function countElsewhere(told: BrokerFacts | undefined, queueName: string): number {
-  return told === undefined || 'unavailable' in told ? 0 : (told.elsewhere.get(queueName) ?? 0);
+export function countElsewhere(brokerFacts: BrokerFacts | undefined, queueName: string): number {
+  return brokerFacts === undefined || 'unavailable' in brokerFacts ? 0 : (brokerFacts.elsewhere.get(queueName) ?? 0);
 }

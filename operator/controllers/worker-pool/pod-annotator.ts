@@ -18,7 +18,7 @@ export class PodAnnotator {
   readonly #deps: Deps;
   /** The time of the last rejection, by namespace. */
   readonly #refusedAtMs = new Map<string, number>();
-  #hasToldOfRefusal = false;
+  #hasLoggedRejection = false;
 
   constructor(deps: Deps) {
     this.#deps = deps;
@@ -38,11 +38,11 @@ export class PodAnnotator {
     } catch (error) {
       if (!isKubeError(error) || error.retryable) throw error;
       this.#refusedAtMs.set(namespace, nowMs());
-      if (!this.#hasToldOfRefusal) {
+      if (!this.#hasLoggedRejection) {
         const what = 'may not patch pods, so that Kubernetes does not know which of them are busy';
         log.warn({ err: error }, `${what}: grant it, as the chart does, or except it from the admission rule`);
       }
-      this.#hasToldOfRefusal = true;
+      this.#hasLoggedRejection = true;
     }
   }
 }

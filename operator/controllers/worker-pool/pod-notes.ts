@@ -45,21 +45,21 @@ export class EvictionAnnotations {
     );
     this.#spells = spells;
     // If the pool sets this annotation for all its pods, it is left unchanged.
-    const tellsKarpenter = spec.podAnnotations?.[doNotDisruptAnnotation] === undefined;
+    const setsKarpenterAnnotation = spec.podAnnotations?.[doNotDisruptAnnotation] === undefined;
     const due = workers.map((pod) => {
       const spell = spells.get(pod.uid);
-      return { pod, ...(spell === undefined ? {} : decideEvictionState(spell, annotatedStateOf(pod, tellsKarpenter), nowMs)) };
+      return { pod, ...(spell === undefined ? {} : decideEvictionState(spell, annotatedStateOf(pod, setsKarpenterAnnotation), nowMs)) };
     });
     await Promise.all(
-      due.flatMap(({ pod, note }) => (note === undefined ? [] : [this.#write(pod, note, tellsKarpenter)])),
+      due.flatMap(({ pod, note }) => (note === undefined ? [] : [this.#write(pod, note, setsKarpenterAnnotation)])),
     );
     const later = due.flatMap(({ atMs }) => atMs ?? []);
     return later.length === 0 ? undefined : Math.min(...later);
   }
 
   /** Does not throw: an annotation that could not be written is due again in the next reconcile. */
-  async #write({ object, cost }: WorkerPod, state: EvictionState, tellsKarpenter: boolean): Promise<void> {
-    const forKarpenter = tellsKarpenter ? { [doNotDisruptAnnotation]: state === 'Busy' ? 'true' : null } : {};
+  async #write({ object, cost }: WorkerPod, state: EvictionState, setsKarpenterAnnotation: boolean): Promise<void> {
+    const forKarpenter = setsKarpenterAnnotation ? { [doNotDisruptAnnotation]: state === 'Busy' ? 'true' : null } : {};
     try {
       await this.#annotator.annotate(object, { ...annotationsOf(state, cost), ...forKarpenter });
     } catch (error) {
@@ -77,8 +77,8 @@ function annotationsOf(state: EvictionState, cost: number): AnnotationPatch {
 /**
  * Reads the state from a pod's annotations. A pod that an older operator marked as busy lacks the one for Karpenter.
  */
-function annotatedStateOf({ object }: WorkerPod, tellsKarpenter: boolean): EvictionState | undefined {
+function annotatedStateOf({ object }: WorkerPod, setsKarpenterAnnotation: boolean): EvictionState | undefined {
   const { [safeToEvictAnnotation]: said, [doNotDisruptAnnotation]: kept } = object.metadata.annotations ?? {};
   if (said === 'true') return 'Idle';
-  return said === undefined || (tellsKarpenter && kept === undefined) ? undefined : 'Busy';
+  return said === undefined || (setsKarpenterAnnotation && kept === undefined) ? undefined : 'Busy';
 }

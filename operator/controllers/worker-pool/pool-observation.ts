@@ -174,8 +174,8 @@ function atLeastOne(demand: Demand | undefined): Demand | undefined {
 }
 
 function reportingPods(pods: readonly Pod[], leases: readonly WorkerLease[]): ReadonlySet<string> {
-  const told = new Set(leases.map(({ podUid }) => podUid));
-  return new Set(pods.filter(({ metadata }) => told.has(metadata.uid ?? '')).map(({ metadata }) => metadata.name));
+  const reportingUids = new Set(leases.map(({ podUid }) => podUid));
+  return new Set(pods.filter(({ metadata }) => reportingUids.has(metadata.uid ?? '')).map(({ metadata }) => metadata.name));
 }
 
 /** The union of the concerns of all its workers, which differ during a rollout. */
@@ -185,11 +185,11 @@ function concernsOf(
   served: () => ReadonlySet<string>,
 ): Concerns | undefined {
   const own = new Set(pods.filter(isLivePod).map(({ metadata }) => metadata.uid));
-  const told = leases.flatMap(({ podUid, concerns }) =>
+  const reported = leases.flatMap(({ podUid, concerns }) =>
     own.has(podUid) && concerns ? [Object.entries(concerns)] : [],
   );
-  if (told.length === 0) return undefined;
-  const byReason = Map.groupBy(told.flat(), ([reason]) => reason);
+  if (reported.length === 0) return undefined;
+  const byReason = Map.groupBy(reported.flat(), ([reason]) => reason);
   const all = [...byReason].map(([reason, found]) => [reason, [...new Set(found.flatMap(([, what]) => what))]]);
   return withoutServedQueues(Object.fromEntries(all) as Concerns, served());
 }
@@ -199,10 +199,10 @@ function concernsOf(
  * has no free slots.
  */
 function slotsOf(pods: readonly Pod[], { leases, resting }: DepthReading): PoolObservation['slots'] {
-  const told = new Map(leases.map((lease) => [lease.podUid, lease]));
-  const tellsNothing = (pod: Pod): boolean => podFactsOf(pod).isReady && !told.has(pod.metadata.uid ?? '');
-  if (pods.filter(isLivePod).some(tellsNothing)) return undefined;
-  const own = pods.flatMap(({ metadata }) => told.get(metadata.uid ?? '') ?? []);
+  const leaseByPod = new Map(leases.map((lease) => [lease.podUid, lease]));
+  const hasNotReported = (pod: Pod): boolean => podFactsOf(pod).isReady && !leaseByPod.has(pod.metadata.uid ?? '');
+  if (pods.filter(isLivePod).some(hasNotReported)) return undefined;
+  const own = pods.flatMap(({ metadata }) => leaseByPod.get(metadata.uid ?? '') ?? []);
   // Tasks that a worker holds for later use no slot, although its lease counts them.
   const busyOf = ({ busy, slots, room = slots }: WorkerLease): number => Math.min(busy, room);
   const busy = own.reduce((sum, lease) => sum + busyOf(lease), 0);

@@ -51,7 +51,7 @@ export class PoolScaleIn {
     const pods = workers.map((pod) => (this.#resumed.has(pod.uid) ? { ...pod, isResting: false } : pod));
     const plan = planScaleIn(pods, { replicas, wanted, most });
     const resting = plan.resting.filter((uid) => !this.#resumed.has(uid));
-    await this.#tellWhoRests(connection.connection, workers, new Set(resting));
+    await this.#syncCordons(connection.connection, workers, new Set(resting));
     await this.#mark(workers, plan.costs);
     return plan;
   }
@@ -60,7 +60,7 @@ export class PoolScaleIn {
    * Does not throw: after a failure the next reconcile tries again. No pod is removed before its cordon has been
    * observed.
    */
-  async #tellWhoRests(
+  async #syncCordons(
     { broker, ref }: OpenConnection,
     workers: readonly WorkerPod[],
     resting: ReadonlySet<string>,

@@ -26,7 +26,7 @@ interface Telling {
  * The status changes that get an Event, apart from the end. Each function returns the Event if its change has just
  * happened.
  */
-const news: readonly ((shown: WorkflowStatus, next: WorkflowStatus, workflow: Workflow) => Telling | undefined)[] = [
+const eventRules: readonly ((shown: WorkflowStatus, next: WorkflowStatus, workflow: Workflow) => Telling | undefined)[] = [
   (shown, next) =>
     next.state === 'Suspended' && shown.state !== 'Suspended'
       ? { type: 'Normal', reason: 'SuspendRequested', message: 'nothing more is sent until spec.suspend is false' }
@@ -115,11 +115,11 @@ export class WorkflowEvents {
 
   /** Reports the changes between the Workflow's old status and `next`, which was just written. */
   recordChange(workflow: Workflow, next: WorkflowStatus): void {
-    for (const of of news) {
+    for (const of of eventRules) {
       const telling = of(workflow.status ?? {}, next, workflow);
-      if (telling !== undefined) this.#tell(workflow, telling);
+      if (telling !== undefined) this.#record(workflow, telling);
     }
-    this.#tellEnd(workflow, next);
+    this.#recordFailure(workflow, next);
   }
 
   recordCancel(workflow: Workflow, { stage }: Pick<Evaluation, 'stage'>): void {
@@ -127,7 +127,7 @@ export class WorkflowEvents {
       stage === 'Running'
         ? 'what waits is withdrawn, and what runs is asked to stop'
         : 'too late: its outcome stands already, and only its handlers are still to end';
-    this.#tell(workflow, { type: 'Normal', reason: 'CancelRequested', message });
+    this.#record(workflow, { type: 'Normal', reason: 'CancelRequested', message });
   }
 
   /**
@@ -136,7 +136,7 @@ export class WorkflowEvents {
   recordRoundWaits(workflow: Workflow, message: string): void {
     if (this.#roundWaits.has(workflow)) return;
     this.#roundWaits.add(workflow);
-    this.#tell(workflow, { type: 'Warning', reason: 'OperatorFull', message });
+    this.#record(workflow, { type: 'Warning', reason: 'OperatorFull', message });
   }
 
   /** Reports that `retryFailed` was raised without clearing `cancel`. */
@@ -145,16 +145,16 @@ export class WorkflowEvents {
     this.#askedInVain.add(workflow);
     const { retryFailed } = settingsOf(workflow);
     const message = `spec.cancel is true, so retryFailed: ${retryFailed} begins no round; set cancel to false and retryFailed to ${retryFailed + 1} in one change`;
-    this.#tell(workflow, { type: 'Warning', reason: 'RetryRefused', message });
+    this.#record(workflow, { type: 'Warning', reason: 'RetryRefused', message });
   }
 
-  #tellEnd(workflow: Workflow, next: WorkflowStatus): void {
+  #recordFailure(workflow: Workflow, next: WorkflowStatus): void {
     const condition = next.conditions?.find(({ type }) => type === 'Succeeded');
     if (condition?.status !== 'False') return;
-    this.#tell(workflow, { type: 'Warning', reason: condition.reason as WorkflowReason, message: endText(next) });
+    this.#record(workflow, { type: 'Warning', reason: condition.reason as WorkflowReason, message: endText(next) });
   }
 
-  #tell(regarding: Workflow, telling: Telling): void {
+  #record(regarding: Workflow, telling: Telling): void {
     if (isObjectless(regarding)) return;
     this.#recorder.recordEvent({ resource: resources.workflows, regarding, action: 'Run', ...telling });
   }

@@ -87,8 +87,8 @@ export class WorkflowController implements Controller {
   }
 
   async #close(key: string, workflow: Workflow): Promise<Requeue | undefined> {
-    const isNews = workflow.status?.observedGeneration !== workflow.metadata.generation;
-    if (isNews && isAskedInVain(workflow)) this.#events.recordAskedInVain(workflow);
+    const isNewGeneration = workflow.status?.observedGeneration !== workflow.metadata.generation;
+    if (isNewGeneration && isAskedInVain(workflow)) this.#events.recordAskedInVain(workflow);
     await this.#deps.writer.observe(workflow);
     await this.#begun.end(runUidOf(workflow));
     this.#deps.admission.release(key);
@@ -236,7 +236,7 @@ export class WorkflowController implements Controller {
   #statusOf(key: string, workflow: Workflow, driver: RunDriver): WorkflowStatus {
     const status = runStatus(workflow, driver, this.#begun.lostBefore(key), this.#deps);
     const { history, runCosts } = this.#deps;
-    const { plan, told } = driver.run;
+    const { plan, taskReports: told } = driver.run;
     const cost = runCosts.shownOf(workflow, status, { plan, heardTasks: told.workers.size });
     return { ...status, ...defined({ expectedEnd: history.expectedEnd(driver), cost }) };
   }

@@ -122,15 +122,15 @@ export class RunCache implements CacheFacts {
    * Returns the observations plus a success for each due task whose result is cached. Undefined if the run was dropped
    * in the meantime.
    */
-  async withHits(heard: readonly Observation[]): Promise<readonly Observation[] | undefined> {
+  async withHits(observations: readonly Observation[]): Promise<readonly Observation[] | undefined> {
     // A hit that a decision has deferred is looked up again.
-    const seen = await this.#withHits(heard.filter((each) => !('isHit' in each)));
+    const seen = await this.#withHits(observations.filter((each) => !('isHit' in each)));
     return this.#isSurveyed ? seen : undefined;
   }
 
-  async #withHits(heard: readonly Observation[]): Promise<readonly Observation[]> {
+  async #withHits(observations: readonly Observation[]): Promise<readonly Observation[]> {
     const { view, settings, supplies } = this.#run;
-    const { folders, runAgain, seen } = goneValuesIn(this.#run, heard);
+    const { folders, runAgain, seen } = goneValuesIn(this.#run, observations);
     this.#runAgain = runAgain;
     this.#hits = [];
     if (folders.length > 0) await this.#ports.cache.store.dropValues(folders);

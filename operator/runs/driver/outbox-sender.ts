@@ -95,7 +95,7 @@ export class OutboxSender {
         isKnown = (await this.#sendAll()) === 'Passed';
       } while (this.#mustGoOn);
       this.#retryMs = shortestRetryMs;
-      this.#tell(undefined);
+      this.#setError(undefined);
     } catch (error) {
       this.#tryLater(error);
     } finally {
@@ -234,14 +234,14 @@ export class OutboxSender {
       this.send({ wasWritten: false });
     });
     this.#retryMs = Math.min(longestRetryMs, this.#retryMs * 2);
-    this.#tell({ reason, message: reason === 'OperatorError' ? message : `${why}: ${errorText(error)}` });
+    this.#setError({ reason, message: reason === 'OperatorError' ? message : `${why}: ${errorText(error)}` });
   }
 
-  #tell(error: RunError | undefined): void {
-    const isNews = error?.message !== this.#error?.message;
+  #setError(error: RunError | undefined): void {
+    const hasChanged = error?.message !== this.#error?.message;
     this.#error = error;
     // The next pass reports the error. It also withholds messages that could not be withheld while they were being
     // sent.
-    if (isNews) this.#driver.schedule();
+    if (hasChanged) this.#driver.schedule();
   }
 }

@@ -9,7 +9,7 @@ import type { RunDriver } from './run-driver.ts';
  * to read it.
  */
 export function reportOf({ run, stopped, error }: RunDriver): Omit<RunReport, 'lost'> {
-  const { identity, view, rev, begunAtMs, told, settings, remembered } = run;
+  const { identity, view, rev, begunAtMs, taskReports: told, settings, remembered } = run;
   return {
     ...{
       identity,

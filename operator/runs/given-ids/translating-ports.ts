@@ -25,7 +25,7 @@ function translatingResults(ports: RunPorts, ids: GivenIds): ResultStore {
     // No translation is needed: workers name the step by its encoded id there.
     openParts: async (some) => (await results.openParts?.(some)) ?? [],
     glance: (some) => underEitherId(some, ids, { look: (part) => results.glance(part), headOf: ({ head }) => head }),
-    hear: (listener) => hearing(listener, ports, ids),
+    subscribe: (listener) => hearing(listener, ports, ids),
   };
 }
 
@@ -66,20 +66,20 @@ const narrowAfterMs = 60_000;
 function hearing(listener: ResultListener, { results, clock }: RunPorts, ids: GivenIds): Hearing {
   const translating: ResultListener = {
     missed: () => listener.missed(),
-    heard: (id, text) => {
+    onResult: (id, text) => {
       const encodedId = ids.encodedIdOf(id);
       if (encodedId === undefined ? !isWide || decodeTaskId(id) !== undefined : !isCopy(text))
-        listener.heard(encodedId ?? id, text);
+        listener.onResult(encodedId ?? id, text);
     },
   };
   let isWide = false;
-  let current = results.hear(translating);
+  let current = results.subscribe(translating);
   let stopWaiting = (): void => undefined;
   // A new subscription starts by calling `missed`, so no result is lost in between.
   const change = (toWide: boolean): void => {
     current.close();
     isWide = toWide;
-    current = results.hear(translating, toWide ? { ids: ['*'] } : {});
+    current = results.subscribe(translating, toWide ? { ids: ['*'] } : {});
   };
   const narrowLater = (): void => {
     stopWaiting = clock.after(narrowAfterMs, () => (ids.isEmpty ? change(false) : narrowLater()));
@@ -114,7 +114,7 @@ function translatingBroker(broker: RunBroker, ids: GivenIds): RunBroker {
   };
   return {
     publish: (entries) => broker.publish(entries),
-    hearShutdowns: (listener) => broker.hearShutdowns(listener),
+    subscribeToShutdowns: (listener) => broker.subscribeToShutdowns(listener),
     find: (queue, some) =>
       ids.isEmpty ? broker.find(queue, some) : among(some, broker.find(queue, new Set([...some].map(onWire)))),
     withdraw: (queue, some) =>

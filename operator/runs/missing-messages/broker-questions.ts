@@ -6,7 +6,7 @@ import type { RunLog } from '../ports/run-ports.ts';
 /** Runs broker queries, and remembers which refusals have been logged. */
 export class BrokerQuestions {
   readonly #log: RunLog;
-  readonly #told = new Set<string>();
+  readonly #logged = new Set<string>();
 
   constructor(log: RunLog) {
     this.#log = log;
@@ -16,14 +16,14 @@ export class BrokerQuestions {
   async ask<T>(about: string, question: () => Promise<T>): Promise<T | undefined> {
     try {
       const answer = await question();
-      this.#told.delete(about);
+      this.#logged.delete(about);
       return answer;
     } catch (error) {
       if (!(error instanceof BrokerUnavailable) || !(error.isRefusal || error.isForbidden)) throw error;
-      if (!this.#told.has(about)) {
+      if (!this.#logged.has(about)) {
         this.#log.warn({ error: error.message }, `whether tasks of ${about} were lost is not judged for the present`);
       }
-      this.#told.add(about);
+      this.#logged.add(about);
       return undefined;
     }
   }

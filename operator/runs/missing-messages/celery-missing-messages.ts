@@ -51,7 +51,7 @@ export class CeleryMissingMessages {
   /** How long the workers took to reply the last time. */
   #censusMs = 0;
   #restUntilMs = 0;
-  #isErrorTold = false;
+  #isErrorLogged = false;
 
   constructor(ports: Ports, questions: BrokerQuestions) {
     this.#ports = ports;
@@ -109,7 +109,7 @@ export class CeleryMissingMessages {
     const census = await this.#questions.ask("Celery's workers", () => this.#ports.broker.ask(ids));
     if (census === undefined) return [];
     const unheld = unplaced.filter((each) => !this.#isHeld(each, census, nowMs));
-    this.#tell(unheld, census);
+    this.#logUnansweredCensus(unheld, census);
     if (!census.workers.ok) return [];
     const certain = unheld.filter((each) => this.#isStillMissing(each, nowMs));
     // When every task has a holder, the reply does not list the workers.
@@ -198,20 +198,20 @@ export class CeleryMissingMessages {
    */
   #starterOf(each: Outstanding, meta: string | undefined, nowMs: number): Holder | undefined {
     const { slots } = each.driver.run.view.state;
-    const heardMs = nowMs - ageMsOf(each);
-    if (slotStateAt(slots, each.slot) !== 'Running' || heardMs < (this.#hearingSinceMs ?? Infinity)) return undefined;
+    const receivedAtMs = nowMs - ageMsOf(each);
+    if (slotStateAt(slots, each.slot) !== 'Running' || receivedAtMs < (this.#hearingSinceMs ?? Infinity)) return undefined;
     const nodename = meta === undefined ? undefined : startedBy(meta);
     if (nodename === undefined) return undefined;
-    return { nodename, atMs: Math.max(heardMs - hearingMs, sentAfterMs(each, nowMs)) };
+    return { nodename, atMs: Math.max(receivedAtMs - hearingMs, sentAfterMs(each, nowMs)) };
   }
 
-  #tell(unheld: readonly Outstanding[], { workers }: Census): void {
+  #logUnansweredCensus(unheld: readonly Outstanding[], { workers }: Census): void {
     if (workers.ok || unheld.length === 0) {
-      this.#isErrorTold = false;
+      this.#isErrorLogged = false;
       return;
     }
-    if (this.#isErrorTold) return;
-    this.#isErrorTold = true;
+    if (this.#isErrorLogged) return;
+    this.#isErrorLogged = true;
     const tasks = unheld.length === 1 ? 'a task that is' : `${unheld.length} tasks that are`;
     this.#ports.log.warn({ why: workers.error }, `what became of ${tasks} in no queue is not judged for the present`);
   }

@@ -16,7 +16,7 @@ import type { Outstanding } from '../run/outstanding.ts';
 import { RevokedMessages } from '../stopping/revoked-messages.ts';
 
 /** By then even a busy worker has reported that it runs a task which it had just begun. */
-const beginEventTimeoutMs = 3 * eventTimes.tellBegunAfterMs;
+const beginEventTimeoutMs = 3 * eventTimes.reportBegunAfterMs;
 
 export interface HoldersWordParts {
   readonly find: (run48: string) => DrivenRun | undefined;
@@ -46,9 +46,9 @@ export class HoldersWord {
   }
 
   /** Handles the text of a result or of an attempt event. */
-  hear(id: string, text: string): void {
+  receive(id: string, text: string): void {
     if (isAttemptEventText(text)) this.#inBackground(this.#onAttemptEvent(id, text));
-    else if (isRevokedByAnybody(text)) this.#inBackground(this.#hearRevoked(id, text));
+    else if (isRevokedByAnybody(text)) this.#inBackground(this.#onRevoked(id, text));
     else this.#parts.deliver(id, text);
   }
 
@@ -88,14 +88,14 @@ export class HoldersWord {
     else this.#parts.sweepSoon();
   }
 
-  async #hearRevoked(id: string, text: string, mayAwaitEvent = true): Promise<void> {
+  async #onRevoked(id: string, text: string, mayAwaitEvent = true): Promise<void> {
     const [event] = await readAttemptEvents(this.#ports, [id]);
     // Nobody repeats a Replaced event, so only the grace period of a cancel limits the wait for its tasks.
     if (this.#isBeingStopped(id) ? goesOn(event) : event?.attempt === 'Begun') return;
     // Withdraw the message first: once its step has ended, no operator looks for it.
     const search = goesOn(event) ? undefined : this.#revoked.takeBack(id, text);
     const isTaken = search !== undefined && (await search).has(id);
-    if (isTaken && mayAwaitEvent && !endsStep(event)) this.#hearRevokedLater(id, text);
+    if (isTaken && mayAwaitEvent && !endsStep(event)) this.#recheckRevokedLater(id, text);
     else this.#parts.deliver(id, text);
   }
 
@@ -103,10 +103,10 @@ export class HoldersWord {
    * Rechecks a revoke after a delay. A revoke without `terminate` does not stop a running task, and in its first second
    * no event reports that it runs.
    */
-  #hearRevokedLater(id: string, text: string): void {
+  #recheckRevokedLater(id: string, text: string): void {
     this.#ports.clock.after(beginEventTimeoutMs, () => {
       const isDriven = this.#parts.find(decodeTaskId(id)?.run48 ?? '') !== undefined;
-      if (isDriven) this.#inBackground(this.#hearRevoked(id, text, false));
+      if (isDriven) this.#inBackground(this.#onRevoked(id, text, false));
     });
   }
 

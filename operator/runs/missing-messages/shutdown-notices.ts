@@ -19,7 +19,7 @@ const reckoningMs = 100;
 export class ShutdownNotices {
   readonly #ports: Pick<RunPorts, 'broker' | 'clock'>;
   readonly #leftAtMs = new Map<string, number>();
-  #heardSinceMs: number | undefined;
+  #subscribedSinceMs: number | undefined;
   #stop: (() => void) | undefined;
 
   constructor(ports: Pick<RunPorts, 'broker' | 'clock'>) {
@@ -33,11 +33,11 @@ export class ShutdownNotices {
     // Earlier tasks were published by another operator. Workers that took them may have shut down before this one
     // subscribed.
     const calledAtMs = clock.nowMs();
-    this.#stop = broker.hearShutdowns({
+    this.#stop = broker.subscribeToShutdowns({
       left: (nodename) => this.#leftAtMs.set(nodename, clock.nowMs()),
       missed: () => {
-        const isFirst = this.#heardSinceMs === undefined;
-        this.#heardSinceMs = isFirst ? Math.max(calledAtMs - reckoningMs, clock.nowMs() - beginningMs) : clock.nowMs();
+        const isFirst = this.#subscribedSinceMs === undefined;
+        this.#subscribedSinceMs = isFirst ? Math.max(calledAtMs - reckoningMs, clock.nowMs() - beginningMs) : clock.nowMs();
       },
     });
   }
@@ -60,7 +60,7 @@ export class ShutdownNotices {
    * grace period is over, or when notices cannot be received.
    */
   unheardUntilMs(): number | undefined {
-    const since = this.#heardSinceMs;
+    const since = this.#subscribedSinceMs;
     return since === undefined || this.#ports.clock.nowMs() - since > leavingMs ? undefined : since;
   }
 

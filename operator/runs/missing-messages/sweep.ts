@@ -155,7 +155,7 @@ export class Sweep {
       const texts = await this.#ports.results.read(part.map(({ outstanding }) => outstanding.id));
       part.forEach(({ outstanding: each }, index) => {
         const text = texts[index];
-        if (text !== undefined && saysEnded(text)) this.#holders.hear(each.id, text);
+        if (text !== undefined && saysEnded(text)) this.#holders.receive(each.id, text);
         else silent.push(each);
       });
     }

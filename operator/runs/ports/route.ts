@@ -67,10 +67,10 @@ export function isRoute(found: Route | NoRoute): found is Route {
 }
 
 /** Wraps a router, so that `onAskedRoute` is called for each route with `isAsked`. */
-export function tellingAsked(router: Router, tell: () => void): Router {
+export function tellingAsked(router: Router, onAskedRoute: () => void): Router {
   return (task, queue) => {
     const found = router(task, queue);
-    if (isRoute(found) && found.isAsked) tell();
+    if (isRoute(found) && found.isAsked) onAskedRoute();
     return found;
   };
 }

@@ -7,7 +7,7 @@ const mostMembers = 100;
 /** The latest value by slot. */
 export class LatestBySlot<T> {
   readonly #planned: number;
-  readonly #told = new Map<number, T>();
+  readonly #values = new Map<number, T>();
   /** Slots of members, in the order of their latest reports. */
   readonly #members = new Set<number>();
 
@@ -17,22 +17,22 @@ export class LatestBySlot<T> {
   }
 
   get all(): ReadonlyMap<number, T> {
-    return this.#told;
+    return this.#values;
   }
 
-  set(slot: number, told: T): void {
-    this.#told.set(slot, told);
+  set(slot: number, value: T): void {
+    this.#values.set(slot, value);
     if (slot < this.#planned) return;
     this.#members.delete(slot);
     this.#members.add(slot);
     const [oldest] = this.#members;
     if (this.#members.size <= mostMembers || oldest === undefined) return;
     this.#members.delete(oldest);
-    this.#told.delete(oldest);
+    this.#values.delete(oldest);
   }
 
   clear(): void {
-    this.#told.clear();
+    this.#values.clear();
     this.#members.clear();
   }
 }

@@ -49,7 +49,7 @@ export class LiveRun {
   statusRev = Infinity;
   readonly #routes: RunRoutes;
   /** What running tasks reported about themselves. */
-  readonly told: TaskReports;
+  readonly taskReports: TaskReports;
   readonly #ports: LiveRunPorts;
   readonly #memory: RunMemory;
   readonly #inFlight: InFlight;
@@ -67,7 +67,7 @@ export class LiveRun {
     this.plan = options.plan;
     this.settings = options.settings;
     this.#routes = new RunRoutes(options.router);
-    this.told = new TaskReports(options.plan);
+    this.taskReports = new TaskReports(options.plan);
     this.#ports = ports;
     this.inbox = new Inbox(ports.room);
     this.reported = new ReportedTasks(options, ports);
@@ -161,7 +161,7 @@ export class LiveRun {
     // Observations of an earlier round say nothing about a later one.
     if (stored.head.round !== this.identity.round) {
       this.forgetObservations();
-      this.told.clear();
+      this.taskReports.clear();
     }
     this.#memory.adopt(stored);
     this.#ports.givenIds.takeRecorded(this);
@@ -211,8 +211,8 @@ export class LiveRun {
     try {
       const asked = askedChange(this.settings, this.#memory, this.#ports.storeClock.nowMs());
       if (asked !== undefined) return await this.#write({ fence, rev: this.rev, ...asked }, seen);
-      const news = this.cache === undefined ? seen : await this.cache.withHits(seen);
-      return news === undefined ? { did: 'Nothing' } : await this.#decide(fence, seen, size, news);
+      const withHits = this.cache === undefined ? seen : await this.cache.withHits(seen);
+      return withHits === undefined ? { did: 'Nothing' } : await this.#decide(fence, seen, size, withHits);
     } catch (error) {
       this.#memory.forget();
       this.inbox.putBack(seen);
@@ -223,11 +223,11 @@ export class LiveRun {
   }
 
   /** `withHits` is `seen` plus the cache hits. The hits are looked up again if the write fails. */
-  async #decide(fence: number, seen: readonly Observation[], size: TurnSize, news: typeof seen): Promise<Turn> {
-    this.told.recordAll(seen, this.#memory.state);
+  async #decide(fence: number, seen: readonly Observation[], size: TurnSize, withHits: typeof seen): Promise<Turn> {
+    this.taskReports.recordAll(seen, this.#memory.state);
     const routes = this.#routes.ofTurn();
     const decidedAtTicks = this.nowTicks;
-    const decision = this.#memory.decide(news, this.key.run48, routes.retryOf, this.#groupsOf);
+    const decision = this.#memory.decide(withHits, this.key.run48, routes.retryOf, this.#groupsOf);
     this.#memory.learn(decision);
     this.inbox.defer(decision.deferred);
     const routeOf = (slot: number): Route | undefined => this.#routes.findLanded(this.plan, decision, slot, routes);
@@ -241,7 +241,7 @@ export class LiveRun {
     this.#inFlight.keep(planned.awaitingTexts);
     this.#inFlight.giveBack(planned.notSent);
     this.supplies.need(planned.needs);
-    if (this.cache !== undefined) await this.cache.settle(news, decision, planned.published);
+    if (this.cache !== undefined) await this.cache.settle(withHits, decision, planned.published);
     let turn: Turn = { did: !this.inbox.isEmpty || decision.hasMore ? 'Something' : 'Nothing' };
     if (isEmpty) this.#mayBeStale = false;
     else {

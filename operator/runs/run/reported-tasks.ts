@@ -48,7 +48,7 @@ export class ReportedTasks {
   readonly #namespace: string;
   readonly #telemetry: Telemetry;
   /** False when neither metrics nor traces are collected. A pass with thousands of tasks then costs nothing here. */
-  readonly #isHeard: boolean;
+  readonly #isEnabled: boolean;
   #endedRound: number | undefined;
   readonly #sentAtTicks = new Map<number, number>();
   /** One shared object for each TaskQueue, because thousands of tasks have the same. */
@@ -61,7 +61,7 @@ export class ReportedTasks {
     this.trace = RunTrace.of(settings, key.run48, tracing);
     this.#namespace = settings.run.namespace;
     this.#telemetry = telemetry ?? noTelemetry;
-    this.#isHeard = telemetry !== undefined || this.trace !== undefined;
+    this.#isEnabled = telemetry !== undefined || this.trace !== undefined;
   }
 
   /** Restores the publish times of a run that workers have driven so far. */
@@ -75,7 +75,7 @@ export class ReportedTasks {
     { before, decidedAtTicks, records, published }: WrittenTurn,
     routeOf: (slot: number) => Route | undefined,
   ): void {
-    if (!this.#isHeard) return;
+    if (!this.#isEnabled) return;
     for (const record of records) {
       const { at, slot } = record;
       if (slot.state === 'Scheduled') this.#reportWait(run, at, slot, decidedAtTicks);

@@ -27,11 +27,11 @@ export async function endOverdue(
       [outstanding.get(keyOf(each))].filter((sent) => sent !== undefined);
     const waited = overdue.filter(({ by }) => by === 'Withdraw').flatMap(sentOf);
     const messages = new OverdueMessages(driver.run);
-    const told = overdue.map((each) => ({ ...each, message: messages.of(each, outstanding.get(keyOf(each))) }));
+    const described = overdue.map((each) => ({ ...each, message: messages.of(each, outstanding.get(keyOf(each))) }));
     const { withdrawn, unanswered } = await askBack(waited, ports);
     const unknown = new Set(unanswered.map(keyOf));
     const taken = new Set(withdrawn.map(keyOf));
-    for (const each of told) if (!unknown.has(keyOf(each))) end(driver, each, taken.has(keyOf(each)));
+    for (const each of described) if (!unknown.has(keyOf(each))) end(driver, each, taken.has(keyOf(each)));
     await stopAll(overdue.filter(({ by }) => by === 'Fail').flatMap(sentOf), ports);
     if (unanswered.length > 0) return Math.min(askAgainMs, msUntil(driver, nextTicks ?? Infinity));
   }

@@ -97,8 +97,8 @@ export async function stopStored(
       ports.log.warn({ queue, error: errorText(error) }, 'could not take back what waits; its results will be ignored');
     }
   }
-  const isHeard = await revoke(ids, ports);
-  return ids.size === 0 || (isAnswered && isHeard) || stored.outbox.length === 0;
+  const isRevoked = await revoke(ids, ports);
+  return ids.size === 0 || (isAnswered && isRevoked) || stored.outbox.length === 0;
 }
 
 /** The ids of the messages in the outbox. It is unknown whether their broker has them. */

@@ -3,7 +3,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import { tellFailure } from '#worker/runtime/log-failure.ts';
+import { logTaskFailure } from '#worker/runtime/log-failure.ts';
 import type { CallHost, TaskRequest } from '#worker/tasks/call.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
 import { runCall } from '#worker/tasks/run-call.ts';
@@ -20,7 +20,7 @@ function told(outcome: Outcome, key = '"uid/3/0"'): unknown[] {
     (level: string) =>
     (fields: object, text: string): void =>
       void lines.push({ level, ...fields, text });
-  tellFailure(
+  logTaskFailure(
     { debug: write('debug'), info: write('info'), warn: write('warn'), error: write('error') },
     decoded.value,
     outcome,

@@ -90,7 +90,7 @@ export class HintChannel {
     const times = this.#faults.strike('HintRepeated', name) === undefined ? 1 : 2;
     for (let i = 0; i < times; i += 1) {
       this.#timeline.in(delayMs * (1 + 3 * i), subscriber.client, 'hint', () => {
-        if (this.#subscribers.has(subscriber)) subscriber.listener.heard(id, text);
+        if (this.#subscribers.has(subscriber)) subscriber.listener.onResult(id, text);
       });
     }
   }

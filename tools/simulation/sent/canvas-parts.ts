@@ -23,7 +23,7 @@ export function linkedCanvases(redis: FakeRedis, link: Link, tasks: readonly str
   return {
     oldest: (_queue, most) => link.call('read canvases', () => redis.data.canvases.slice(0, most).map(waiting)),
     withdraw: () => Promise.resolve(new Set()),
-    hearRevokes: () => Promise.resolve(),
+    subscribeToRevokes: () => Promise.resolve(),
     revokedBefore: () => Promise.resolve(),
     declaredTasks: () => Promise.resolve({ options: Object.fromEntries(tasks.map((task) => [task, {}])), silent: 0 }),
     close: () => undefined,

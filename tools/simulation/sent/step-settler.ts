@@ -61,7 +61,7 @@ export class StepSettler {
       if (redis.isUp) redis.change(({ results }) => void results.store([{ id, text: JSON.stringify(note) }]));
       stop = timeline.timer(eventTimes.repeatBegunMs, actor, 'notes an attempt', tell);
     };
-    let stop = timeline.timer(eventTimes.tellBegunAfterMs, actor, 'notes an attempt', tell);
+    let stop = timeline.timer(eventTimes.reportBegunAfterMs, actor, 'notes an attempt', tell);
     return () => {
       stop();
       keep?.();

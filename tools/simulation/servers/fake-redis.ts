@@ -182,9 +182,9 @@ export class FakeRedis implements Server {
 
   #listen(): void {
     const { results } = this.#data;
-    results.hear(
+    results.subscribe(
       {
-        heard: (id, text) => {
+        onResult: (id, text) => {
           if (this.#data.results === results) this.onAnnounced(id, text);
         },
         missed: () => undefined,

@@ -120,7 +120,7 @@ export function linkedResults(redis: FakeRedis, link: Link, subscription: Subscr
     glance: (ids) => link.call('glance at results', () => redis.data.results.glance(ids)),
     forget: (ids, options) =>
       link.call('forget results', () => redis.change(({ results }) => results.forget(ids, options))),
-    hear: (listener, options) => subscription.subscribe(listener, options),
+    subscribe: (listener, options) => subscription.subscribe(listener, options),
   };
 }
 
@@ -175,7 +175,7 @@ export function linkedRunBroker(
     revoke: (ids) => link.call('revoke', () => revoke(ids)),
     ask: (ids) => link.call('ask', () => ask(ids)),
     // Simulated workers leave without a word.
-    hearShutdowns: () => () => undefined,
+    subscribeToShutdowns: () => () => undefined,
     publish: (entries) =>
       link.call('publish', () => {
         const sent = entries.map(({ destination, message }) => publicationOf(destination as Destination, message));

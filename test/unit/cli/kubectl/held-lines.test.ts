@@ -5,8 +5,8 @@ test('of too many held lines the oldest go, and that is known', () => {
   const shown: string[] = [];
   const held = new LogBuffer(({ at }) => shown.push(at), 2);
   const line = { pod: 'cpu-1', taskId: 'a', entry: { level: 'info', message: '', fields: {} } } as const;
-  for (const at of ['1', '2', '3', '4']) held.hear({ ...line, at });
+  for (const at of ['1', '2', '3', '4']) held.add({ ...line, at });
   held.release(['a']);
-  held.hear({ ...line, at: '5' });
+  held.add({ ...line, at: '5' });
   expect([shown, held.hasDropped]).toEqual([['3', '4', '5'], true]);
 });
