@@ -25,13 +25,13 @@ export async function waitForEnd(id: string, waiting: Waiting): Promise<Reading>
   signal.addEventListener('abort', abort);
   try {
     // A server may be slow to respond, and the timeout must apply then too.
-    return await Promise.race([lookUntilEnd(id, waiting), aborted.promise]);
+    return await Promise.race([pollUntilFinal(id, waiting), aborted.promise]);
   } finally {
     signal.removeEventListener('abort', abort);
   }
 }
 
-async function lookUntilEnd(id: string, { results, signal, onReading, onError }: Waiting): Promise<Reading> {
+async function pollUntilFinal(id: string, { results, signal, onReading, onError }: Waiting): Promise<Reading> {
   let changed = Promise.withResolvers<undefined>();
   const wake = (): void => changed.resolve(undefined);
   let stop: (() => void) | undefined;

@@ -23,7 +23,7 @@ import type { TaskModules } from './task-modules.ts';
  * this time.
  */
 const sentWithinMs = 60_000;
-const lookMs = 5;
+const pollIntervalMs = 5;
 const sayAfterMs = 1_000;
 
 export interface LocalWorkersOptions extends Omit<PythonTasksOptions, 'choice' | 'local' | 'replayed'> {
@@ -89,7 +89,7 @@ export class LocalWorkers {
     let broken: string | undefined;
     void python.broken.then((sentence) => (broken = sentence));
     const goesOn = (): boolean => broken === undefined && this.#hasWork(python);
-    do await after(lookMs);
+    do await after(pollIntervalMs);
     while (goesOn());
     clearTimeout(notice);
     for (const [task, calls] of Map.groupBy(this.#waiting(python), (each) => each.task)) {

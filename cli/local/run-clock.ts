@@ -28,14 +28,14 @@ export class RunClock implements SystemClock {
   readonly after = (delayMs: number, call: () => void): (() => void) => {
     const dueMs = this.nowMs() + delayMs;
     let isCancelled = false;
-    const look = (): void => {
+    const fireIfDue = (): void => {
       if (isCancelled) return;
       const leftMs = this.isBehind ? dueMs - this.nowMs() : 0;
       if (leftMs <= 0) call();
-      else if (this.#stoppedAtMs === undefined) cancel = systemClock.after(leftMs, look);
-      else this.#overdue.push(look);
+      else if (this.#stoppedAtMs === undefined) cancel = systemClock.after(leftMs, fireIfDue);
+      else this.#overdue.push(fireIfDue);
     };
-    let cancel = systemClock.after(delayMs, look);
+    let cancel = systemClock.after(delayMs, fireIfDue);
     return () => {
       isCancelled = true;
       cancel();
@@ -59,7 +59,7 @@ export class RunClock implements SystemClock {
     return () => {
       this.#behindMs = systemClock.nowMs() - atMs;
       this.#stoppedAtMs = undefined;
-      for (const look of this.#overdue.splice(0)) look();
+      for (const fireIfDue of this.#overdue.splice(0)) fireIfDue();
     };
   }
 }

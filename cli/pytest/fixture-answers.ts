@@ -34,7 +34,7 @@ export function fixtureAnswers(): Answers {
       moved = runs[run];
       moved?.move(move);
     },
-    look: ({ run }: OfRun) => runs[run]?.look(),
+    look: ({ run }: OfRun) => runs[run]?.snapshot(),
     forgetRuns: () => {
       for (const run of runs.splice(0)) run.close();
       caches.clear();

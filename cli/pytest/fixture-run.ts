@@ -95,7 +95,7 @@ export class FixtureRun {
       .then(() => this.#parts.worker.dismiss());
   }
 
-  async look(): Promise<object> {
+  async snapshot(): Promise<object> {
     const { run, clock } = this.#parts;
     const { state, message, failures, handlers } = this.#tested;
     return {

@@ -24,17 +24,17 @@ const usualColumns = 80;
  */
 export function openTerminal(mayColour: boolean, shown: 'stdout' | 'stderr' = 'stderr'): Terminal {
   const { stdout, stderr } = process;
-  const looked = shown === 'stdout' ? stdout : stderr;
+  const displayStream = shown === 'stdout' ? stdout : stderr;
   // The reader may close the pipe early, as `head` does. That is not an error.
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined);
   const out = resultWriter() ?? stdout.write.bind(stdout);
   const err = stderr.write.bind(stderr);
-  const hasColours = mayColour && looked.isTTY && looked.hasColors() && process.env['NO_COLOR'] === undefined;
+  const hasColours = mayColour && displayStream.isTTY && displayStream.hasColors() && process.env['NO_COLOR'] === undefined;
   return {
     out: (text) => void out(text),
     err: (text) => void err(text),
-    isLive: looked.isTTY && process.env['TERM'] !== 'dumb' && process.env['CI'] === undefined,
-    size: () => ({ rows: looked.rows || usualRows, columns: looked.columns || usualColumns }),
+    isLive: displayStream.isTTY && process.env['TERM'] !== 'dumb' && process.env['CI'] === undefined,
+    size: () => ({ rows: displayStream.rows || usualRows, columns: displayStream.columns || usualColumns }),
     style: (format, text) => (hasColours ? styleText(format, text, { validateStream: false }) : text),
   };
 }

@@ -12,19 +12,19 @@ export function parentsFirst(parents: Parents): Result<readonly number[], readon
   const depths = new Map<number, number>();
   const depthOf = (node: number): number => depths.get(node) ?? 0;
   /** For each node on the path, how many of its parents have been visited. */
-  const looked = new Map<number, number>();
+  const visitedParents = new Map<number, number>();
   const path: number[] = [];
   for (let start = 0; start < parents.length; start += 1) {
     if (!depths.has(start)) path.push(start);
     for (let node = path.at(-1); node !== undefined; node = path.at(-1)) {
-      const nth = looked.get(node) ?? 0;
-      looked.set(node, nth + 1);
+      const nth = visitedParents.get(node) ?? 0;
+      visitedParents.set(node, nth + 1);
       const own = parents[node] ?? [];
       const parent = own[nth];
       if (parent === undefined) {
         depths.set(node, Math.max(-1, ...own.map(depthOf)) + 1);
         path.pop();
-      } else if (!looked.has(parent)) path.push(parent);
+      } else if (!visitedParents.has(parent)) path.push(parent);
       else if (!depths.has(parent)) return fail(path.slice(path.indexOf(parent)));
     }
   }

@@ -49,9 +49,9 @@ export function bookIdle(
   books: IdleBooks,
 ): ReadonlyMap<string, PodAccount | undefined> {
   const next = new Map<string, PodAccount | undefined>();
-  const idle: LookedAt[] = [];
+  const idle: CheckedPod[] = [];
   for (const [name, stored] of accounts) {
-    const each = lookAt(name, stored, books);
+    const each = checkPod(name, stored, books);
     const { account, goneAtMs } = each;
     if (account.slots === 0) {
       if (books.nowMs - stored.seenAtMs > costLimits.closedKeptMs) next.set(name, undefined);
@@ -75,7 +75,7 @@ export function withSight(name: string, account: PodAccount, { podNamed, nowMs }
   return pod === undefined ? account : { ...account, seenAtMs: Math.min(nowMs, pod.endedAtMs ?? nowMs) };
 }
 
-interface LookedAt {
+interface CheckedPod {
   readonly name: string;
   readonly account: PodAccount;
   /** Infinity while the pod occupies its node. */
@@ -86,7 +86,7 @@ interface LookedAt {
   readonly isIdle: boolean;
 }
 
-function lookAt(name: string, stored: PodAccount, { podNamed, nowMs, overflowedAtMs }: IdleBooks): LookedAt {
+function checkPod(name: string, stored: PodAccount, { podNamed, nowMs, overflowedAtMs }: IdleBooks): CheckedPod {
   const pod = podNamed(name);
   const account = { ...stored, unknownUntilMs: Math.max(stored.unknownUntilMs, overflowedAtMs), seenAtMs: nowMs };
   // The pod was deleted while no operator was watching, so its time is counted until it was last seen.
@@ -98,14 +98,14 @@ function lookAt(name: string, stored: PodAccount, { podNamed, nowMs, overflowedA
 }
 
 /** Closes the account of a pod that has ended. The time after its last event is unknown if a task was running then. */
-function closed({ account, goneAtMs, isMute }: LookedAt, { charges }: IdleBooks): PodAccount {
+function closed({ account, goneAtMs, isMute }: CheckedPod, { charges }: IdleBooks): PodAccount {
   const booking = new Booking(account, charges);
   if (account.running > 0 || isMute) booking.account.unknownUntilMs = goneAtMs;
   booking.idleUntil(goneAtMs);
   return { ...booking.account, slots: 0, gpus: 0, heldFor: undefined };
 }
 
-function settled({ account, isMute }: LookedAt, heldFor: Hold | undefined, books: IdleBooks): PodAccount {
+function settled({ account, isMute }: CheckedPod, heldFor: Hold | undefined, books: IdleBooks): PodAccount {
   const { charges, nowMs, isLive } = books;
   const { lastRun } = account;
   const booking = new Booking(account, charges);
@@ -122,7 +122,7 @@ function settled({ account, isMute }: LookedAt, heldFor: Hold | undefined, books
  * Assigns holds to idle pods. A pod keeps the hold that it has, and the other holds go to the pods that have been idle
  * for the shortest time.
  */
-function assignHolds(pods: readonly LookedAt[], holds: readonly Hold[]): ReadonlyMap<string, Hold> {
+function assignHolds(pods: readonly CheckedPod[], holds: readonly Hold[]): ReadonlyMap<string, Hold> {
   const [left, assigned] = [[...holds], new Map<string, Hold>()];
   for (const { name, account } of pods) {
     const { heldFor } = account;

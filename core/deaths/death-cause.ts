@@ -46,7 +46,7 @@ export function causeIn(message: string): DeathCause | undefined {
 export type KeptCause = { readonly cause: DeathCause } | 'Awaited' | undefined;
 
 /** How long, and at what interval, a worker polls for the cause of the latest death before it fails a task for good. */
-export const causeTimes = { waitMs: 5_000, lookEveryMs: 200 } as const;
+export const causeTimes = { waitMs: 5_000, checkIntervalMs: 200 } as const;
 
 /** Signal names in the order of their numbers on Linux. */
 const signalNames =

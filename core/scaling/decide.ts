@@ -77,7 +77,7 @@ export interface ScalingVerdict {
   /** To be passed to the next call. */
   readonly history: ScalingHistory;
   /** When the verdict will change even if its inputs do not, in milliseconds of the same clock as `nowMs`. */
-  readonly lookAgainAtMs?: number;
+  readonly recheckAtMs?: number;
 }
 
 /** A paused pool has no pods. */
@@ -154,12 +154,12 @@ function shrink(settled: ScalingVerdict, { spec, current, delayMs, idleMs, nowMs
   // Keeps as many of the existing pods as were desired at any time within the delay.
   const kept = Math.min(peak.wanted, current);
   if (kept > wanted) {
-    const lookAgainAtMs = peak.untilMs + delayMs;
-    return { ...settled, replicas: clamp(kept, spec), reason: 'ScaleDownDelay', lookAgainAtMs };
+    const recheckAtMs = peak.untilMs + delayMs;
+    return { ...settled, replicas: clamp(kept, spec), reason: 'ScaleDownDelay', recheckAtMs };
   }
   const last = history.findLast((entry) => entry.wanted > 0);
   if (wanted > 0 || current === 0 || last === undefined) return settled;
-  return { ...settled, replicas: 1, reason: 'IdleTimeout', lookAgainAtMs: last.untilMs + idleMs };
+  return { ...settled, replicas: 1, reason: 'IdleTimeout', recheckAtMs: last.untilMs + idleMs };
 }
 
 /** Extends the newest entry until now, and drops the entries that are older than the delay. */

@@ -4,7 +4,7 @@ import type { PoolSeen, QueueSeen, RunSeen } from './why.ts';
 
 /* Builds a lookup that indexes each list once. The lists must never change. */
 
-function lookUpBy<Item>(keysOf: (item: Item) => readonly string[]) {
+function indexedLookup<Item>(keysOf: (item: Item) => readonly string[]) {
   const indexes = new WeakMap<readonly Item[], Map<string, Item[]>>();
   const indexOf = (items: readonly Item[]): Map<string, Item[]> => {
     const index = new Map<string, Item[]>();
@@ -29,7 +29,7 @@ export function queueLocationOf({ metadata, spec }: QueueSeen): string {
   return `${spec.connection} ${spec.queueName ?? metadata.name}`;
 }
 
-export const queuesByName = lookUpBy<QueueSeen>(({ metadata }) => [metadata.name]);
-export const queuesByLocation = lookUpBy<QueueSeen>((queue) => [queueLocationOf(queue)]);
-export const runsByName = lookUpBy<RunSeen>(({ metadata }) => [metadata.name]);
-export const poolsByQueue = lookUpBy<PoolSeen>(({ spec }) => spec.queues);
+export const queuesByName = indexedLookup<QueueSeen>(({ metadata }) => [metadata.name]);
+export const queuesByLocation = indexedLookup<QueueSeen>((queue) => [queueLocationOf(queue)]);
+export const runsByName = indexedLookup<RunSeen>(({ metadata }) => [metadata.name]);
+export const poolsByQueue = indexedLookup<PoolSeen>(({ spec }) => spec.queues);

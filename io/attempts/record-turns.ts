@@ -148,7 +148,7 @@ export class RecordTurns {
   }
 
   /** Reads the progress without consuming anything. `unreadSinceMs` is when the oldest waiting batch was written. */
-  async look(): Promise<{ readonly progress: RecordProgress | undefined; readonly unreadSinceMs: number | undefined }> {
+  async peek(): Promise<{ readonly progress: RecordProgress | undefined; readonly unreadSinceMs: number | undefined }> {
     const [record, , , reader] = this.#keys;
     const [progress, oldest] = await answered(
       Promise.all([this.#client.hget(reader, 'progress'), this.#client.lrange(record, -2, -1)]),

@@ -68,8 +68,8 @@ async function bookPods(
     return changed.get(name) ?? stored.get(name) ?? openAccount(pod ?? unknownPod, pod?.sinceMs ?? 0);
   };
   for (const [name, work] of works) changed.set(name, withSight(name, bookWork(accountOf(name), work, books), books));
-  const looked = isAll ? [...stored.keys(), ...pods] : pods;
-  for (const [name, account] of bookIdle(new Map(looked.map((name) => [name, accountOf(name)])), books))
+  const idleCandidates = isAll ? [...stored.keys(), ...pods] : pods;
+  for (const [name, account] of bookIdle(new Map(idleCandidates.map((name) => [name, accountOf(name)])), books))
     changed.set(name, account);
   return changed;
 }

@@ -27,7 +27,7 @@ export interface LeaseLocation {
  * The most that one poll adds to the time for which a holder has not renewed. When a poll or its response is late, this
  * machine is probably overloaded. The holder may be as well, and then renews late although it is alive.
  */
-export const MOST_SILENCE_A_LOOK_MS = 500;
+export const MAX_SILENCE_PER_POLL_MS = 500;
 
 /** Undefined if the Lease does not exist. Throws `KubeError`. */
 export async function readLease({ client, name }: LeaseLocation): Promise<LeaseObject | undefined> {

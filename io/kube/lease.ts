@@ -2,7 +2,7 @@
 // in which several operators lead at once.
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '../process-timers.ts';
-import { MOST_SILENCE_A_LOOK_MS, readLease, writeLease } from './lease-object.ts';
+import { MAX_SILENCE_PER_POLL_MS, readLease, writeLease } from './lease-object.ts';
 import type { LeaseObject, LeaseLocation, LeaseSpec } from './lease-object.ts';
 import { microTime } from './micro-time.ts';
 
@@ -29,7 +29,7 @@ export class Lease {
   readonly #options: LeaseOptions;
   readonly #timers: Timers;
   #known: LeaseObject | undefined;
-  #lookedAtMs = -Infinity;
+  #polledAtMs = -Infinity;
   /** How long we have not seen the holder renew. */
   #silentMs = 0;
 
@@ -107,8 +107,8 @@ export class Lease {
   #see(lease: LeaseObject): void {
     const nowMs = this.#timers.nowMs();
     const isRenewed = lease.metadata.resourceVersion !== this.#known?.metadata.resourceVersion;
-    this.#silentMs = isRenewed ? 0 : this.#silentMs + Math.min(nowMs - this.#lookedAtMs, MOST_SILENCE_A_LOOK_MS);
-    this.#lookedAtMs = nowMs;
+    this.#silentMs = isRenewed ? 0 : this.#silentMs + Math.min(nowMs - this.#polledAtMs, MAX_SILENCE_PER_POLL_MS);
+    this.#polledAtMs = nowMs;
     this.#known = lease;
   }
 

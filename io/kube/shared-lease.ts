@@ -5,7 +5,7 @@ import { withoutOperators, type Demand } from '#core/shares/divide.ts';
 import { parseShares, sharesText } from '#core/shares/shares-text.ts';
 import { noShares, withOperator, type Shares } from '#core/shares/shares.ts';
 import { processTimers } from '../process-timers.ts';
-import { MOST_SILENCE_A_LOOK_MS, patchLease, readLease, writeLease } from './lease-object.ts';
+import { MAX_SILENCE_PER_POLL_MS, patchLease, readLease, writeLease } from './lease-object.ts';
 import type { LeaseObject, LeaseSpec } from './lease-object.ts';
 import type { LeaseOptions } from './lease.ts';
 import { microTime } from './micro-time.ts';
@@ -43,7 +43,7 @@ export class SharedLease {
   #known: LeaseObject | undefined;
   #parsed = { text: '', shares: noShares };
   #renewals = 0;
-  #lookedAtMs = -Infinity;
+  #polledAtMs = -Infinity;
   /** Each holder's last heartbeat, and how long we have not seen it change. */
   #silences = new Map<string, { readonly sign: string | undefined; readonly ms: number }>();
 
@@ -73,7 +73,7 @@ export class SharedLease {
   /** Joins the holders. False while an operator that does not share holds the Lease. Throws `KubeError`. */
   async tryAcquire(): Promise<boolean> {
     for (let tries = 0; tries < MOST_TRIES; tries += 1) {
-      await this.look();
+      await this.refresh();
       const { shares, gone } = this;
       if (shares.operators.length === 0 && this.#silences.size > gone.length) return false;
       const joined = withoutOperators(withOperator(shares, this.identity), gone, this.#options.demand());
@@ -98,12 +98,12 @@ export class SharedLease {
   async release(): Promise<void> {
     for (let tries = 0; tries < MOST_TRIES && this.shares.operators.includes(this.identity); tries += 1) {
       if (await this.change(withoutOperators(this.shares, [this.identity], this.#options.demand()))) return;
-      await this.look();
+      await this.refresh();
     }
   }
 
   /** Reads the Lease. Throws `KubeError`. */
-  async look(): Promise<void> {
+  async refresh(): Promise<void> {
     const before = this.#known;
     this.#see(await readLease(this.#options), before);
   }
@@ -163,9 +163,9 @@ export class SharedLease {
     const versions = [lease?.metadata.resourceVersion, this.#known?.metadata.resourceVersion] as const;
     if (this.#known !== before && !isLaterVersion(...versions)) return;
     const nowMs = this.#timers.nowMs();
-    const passedMs = Math.min(nowMs - this.#lookedAtMs, MOST_SILENCE_A_LOOK_MS);
+    const passedMs = Math.min(nowMs - this.#polledAtMs, MAX_SILENCE_PER_POLL_MS);
     this.#known = lease;
-    this.#lookedAtMs = nowMs;
+    this.#polledAtMs = nowMs;
     const silences = this.#signsOfLife().map(([holder, sign]) => {
       const last = this.#silences.get(holder);
       return [holder, { sign, ms: last !== undefined && last.sign === sign ? last.ms + passedMs : 0 }] as const;

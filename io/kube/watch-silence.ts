@@ -12,11 +12,11 @@ export interface WatchSilence {
 export function watchSilence(timers: Timers, inactivityMs: number): WatchSilence {
   const controller = new AbortController();
   let resetAtMs = timers.nowMs();
-  const look = (): void => {
+  const check = (): void => {
     const leftMs = resetAtMs + inactivityMs - timers.nowMs();
-    if (leftMs > 0) stop = timers.after(leftMs, look);
+    if (leftMs > 0) stop = timers.after(leftMs, check);
     else controller.abort(new Error(`the watch was silent for ${String(inactivityMs)} ms`));
   };
-  let stop = timers.after(inactivityMs, look);
+  let stop = timers.after(inactivityMs, check);
   return { signal: controller.signal, reset: () => void (resetAtMs = timers.nowMs()), stop: () => stop() };
 }

@@ -89,7 +89,7 @@ export const droppedAtOnce = 500;
 /** Maximum number of ended runs that one poll reports as waiting for their promised Workflow. */
 export const owedAtOnce = 50;
 
-export interface ShelfLook {
+export interface CanvasRunPoll {
   readonly revision: string;
   /** Whether there are records of worker-driven runs, and legacy small runs of 0.4.0. */
   readonly hasRecords: boolean;
@@ -114,7 +114,7 @@ export interface ObjectlessStore extends ObjectlessReader {
   load(): Promise<{ readonly revision: string; readonly runs: readonly ObjectlessRun[] }>;
   /** Applies the writes in order, or none if the revision is outdated. Returns the indexes of the refused ones. */
   write(change: ObjectlessChange): Promise<{ readonly refused: readonly number[] } | 'Outdated'>;
-  look(): Promise<ShelfLook>;
+  poll(): Promise<CanvasRunPoll>;
   /**
    * Deletes expired runs and the oldest ended runs beyond the limits, with the state of their tasks. Returns how many.
    */

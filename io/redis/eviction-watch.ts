@@ -41,7 +41,7 @@ export class EvictionWatch {
     return { reason: 'RedisMayEvict', says };
   }
 
-  async look(nowMs: number): Promise<void> {
+  async poll(nowMs: number): Promise<void> {
     const info = parseInfo(await this.#redis.info());
     if (Number(info.get('evicted_keys')) > Number(this.#info.get('evicted_keys'))) this.#evictedAtMs = nowMs;
     else if (nowMs - (this.#evictedAtMs ?? nowMs) >= rememberedMs) this.#evictedAtMs = undefined;

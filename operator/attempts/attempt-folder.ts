@@ -60,7 +60,7 @@ export class AttemptFolder {
    * Runs one pass if there is anything to do. `users` are all connections that share the record. Resolves to whether
    * more batches are waiting.
    */
-  async look(users: readonly OpenConnection[]): Promise<boolean> {
+  async poll(users: readonly OpenConnection[]): Promise<boolean> {
     try {
       // The first poll always runs a pass: it finishes one that the last leader left incomplete, or marks the beginning
       // of a new record.
@@ -84,7 +84,7 @@ export class AttemptFolder {
 
   async #begin(users: readonly OpenConnection[]): Promise<void> {
     const wasRead = await this.#turns.wasRead();
-    this.#costs.begin(wasRead ? (await this.#turns.look()).progress?.readUntilMs : undefined, this.#options.nowMs());
+    this.#costs.begin(wasRead ? (await this.#turns.peek()).progress?.readUntilMs : undefined, this.#options.nowMs());
     for (const { namespace } of wasRead ? costScopesOf(users) : [])
       await this.#costs.recall(namespace, (await this.#keptOf(namespace, users)).costs);
     this.#listeningSinceMs = this.#options.nowMs();
@@ -122,7 +122,7 @@ export class AttemptFolder {
       const unheard = this.#options.observed.leasesOf(namespace, users).filter(({ podUid }) => !reporting.has(podUid));
       const mute = this.#mute.get(namespace) ?? new MuteWorkers();
       this.#mute.set(namespace, mute);
-      const sinceMs = mute.look(unheard, nowMs);
+      const sinceMs = mute.check(unheard, nowMs);
       if (sinceMs !== undefined)
         noticed.push({ cause: 'OldWorker', fromMs: sinceMs - sweepEveryMs, untilMs: nowMs, namespace });
     }

@@ -15,7 +15,7 @@ export class MuteWorkers {
    * `leases` are those of the pods from which the record has no events. Returns since when one of them has worked
    * without reporting, and then starts that pod's period anew.
    */
-  look(leases: readonly WorkerLease[], nowMs: number): number | undefined {
+  check(leases: readonly WorkerLease[], nowMs: number): number | undefined {
     const before = this.#seen;
     const overdue: number[] = [];
     this.#seen = new Map();

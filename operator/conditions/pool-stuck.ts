@@ -28,7 +28,7 @@ export interface StuckVerdict {
   readonly state: 'Stuck' | 'Able' | 'Unknown';
   readonly stuck?: StuckPool;
   /** When the verdict may change even if nothing else does. */
-  readonly lookAgainAtMs?: number;
+  readonly recheckAtMs?: number;
 }
 
 /**
@@ -60,7 +60,7 @@ export function judgeStuck(facts: PoolReadyFacts, nowMs: number): StuckVerdict {
   const pods = facts.pods.map((pod) => (isShaky(pod, nowMs) ? { ...pod, isReady: false } : pod));
   const running = pods.filter(({ isReady }) => isReady).length;
   const later = facts.pods.flatMap(turnsAtMs).filter((atMs) => atMs > nowMs);
-  const again = later.length === 0 ? {} : { lookAgainAtMs: Math.min(...later) };
+  const again = later.length === 0 ? {} : { recheckAtMs: Math.min(...later) };
   const found = findTrouble({ ...facts, pods }, nowMs);
   if (found !== undefined) return { state: 'Stuck', stuck: { ...found, running }, ...again };
   return { state: running > 0 ? 'Able' : 'Unknown', ...again };

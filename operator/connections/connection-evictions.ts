@@ -32,7 +32,7 @@ export class ConnectionEvictions {
     return first && { reason: first.reason, message: found.map(({ message }) => message).join('; ') };
   }
 
-  async look(nowMs: number): Promise<void> {
-    await Promise.all(this.#watches.map(({ watch }) => watch.look(nowMs)));
+  async poll(nowMs: number): Promise<void> {
+    await Promise.all(this.#watches.map(({ watch }) => watch.poll(nowMs)));
   }
 }

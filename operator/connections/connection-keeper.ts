@@ -148,7 +148,7 @@ export class ConnectionKeeper {
       checkedAtMs = this.#timers.nowMs();
       if (!(await this.#isAsItsSecret(connection))) return undefined;
       await connection.claims?.report().catch(() => undefined);
-      await connection.evictions?.look(checkedAtMs).catch(() => undefined);
+      await connection.evictions?.poll(checkedAtMs).catch(() => undefined);
       const successor = await this.#findSuccessor(refusal);
       if (successor !== undefined) return successor;
     }

@@ -37,7 +37,7 @@ export interface OpenConnection extends OpenBroker {
   /** The namespace's claims on the Redis databases. Absent if no other namespace can use them. */
   readonly claims?: { readonly report: () => Promise<void>; readonly end: () => Promise<void> };
   /** Whether a Redis evicts keys, as of the last poll. Absent for stores that cannot evict. */
-  readonly evictions?: { readonly warning: ConnectionFailure | undefined; look(nowMs: number): Promise<void> };
+  readonly evictions?: { readonly warning: ConnectionFailure | undefined; poll(nowMs: number): Promise<void> };
 }
 
 /** Why a connection cannot be used: the reason for the Ready condition, and a human-readable message. */

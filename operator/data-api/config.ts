@@ -32,7 +32,7 @@ export interface DataApiConfig extends Pick<
   /** The ClusterRole that owns the APIService, so that both are deleted together. */
   readonly ownerName: string;
   /** Interval at which certificates are checked. */
-  readonly lookEveryMs: number;
+  readonly checkIntervalMs: number;
   readonly certificateLifeMs: number;
 }
 
@@ -56,7 +56,7 @@ export function parseDataApiConfig(env: Environment): DataApiConfig {
     historyUrl: parseHistoryUrl(env),
     historyCaFile: env['ARPEGGIO_HISTORY_CA_FILE'],
     historyUrlFile: env['ARPEGGIO_HISTORY_URL_FILE'],
-    lookEveryMs: 30_000,
+    checkIntervalMs: 30_000,
     certificateLifeMs: 90 * dayMs,
   };
 }

@@ -40,7 +40,7 @@ export class StalledQueues {
 
   record(ref: ConnectionRef, reading: DepthReading | undefined): void {
     if (reading === undefined) this.#waits.delete(connectionKeyOf(ref));
-    else this.#look(ref, reading);
+    else this.#update(ref, reading);
     this.#stalledIn.delete(ref.namespace);
   }
 
@@ -70,7 +70,7 @@ export class StalledQueues {
     return () => this.#listeners.delete(listener);
   }
 
-  #look(ref: ConnectionRef, reading: DepthReading): void {
+  #update(ref: ConnectionRef, reading: DepthReading): void {
     const { waiting, taken } = reading;
     const key = connectionKeyOf(ref);
     const before = this.#waits.get(key);

@@ -13,7 +13,7 @@ import { DelayedMessages } from './delayed-messages.ts';
 import { RunForecasts } from './run-forecasts.ts';
 import { ScheduleForecasts } from './schedule-forecasts.ts';
 
-const lookEveryMs = 1_000;
+const checkIntervalMs = 1_000;
 
 type Deps = Pick<
   ControllerDeps,
@@ -39,7 +39,7 @@ export class Forecasts {
     // Refreshes with every change of queue depths. An older forecast would count a task twice: as expected, and as
     // waiting.
     this.#unsubscribe = deps.depths.subscribe(({ ref, queues }) => {
-      if (queues.size > 0) this.#look(ref.namespace);
+      if (queues.size > 0) this.#refresh(ref.namespace);
     });
   }
 
@@ -47,7 +47,7 @@ export class Forecasts {
     if (!this.#namespaces.has(ref.namespace)) {
       const forecast = new NamespaceForecast(ref.namespace, this.#deps);
       this.#namespaces.set(ref.namespace, { forecast, stop: () => undefined });
-      this.#look(ref.namespace);
+      this.#refresh(ref.namespace);
     }
     const { forecast } = this.#namespaces.get(ref.namespace) ?? {};
     const keys = queueNames.map((name) => queueKey(ref.name, name));
@@ -63,7 +63,7 @@ export class Forecasts {
     this.#namespaces.clear();
   }
 
-  #look(namespace: string): void {
+  #refresh(namespace: string): void {
     const known = this.#namespaces.get(namespace);
     if (known === undefined) return;
     const { reflectors, timers, log } = this.#deps;
@@ -73,7 +73,7 @@ export class Forecasts {
       this.#namespaces.delete(namespace);
       return;
     }
-    known.stop = timers.after(lookEveryMs, () => this.#look(namespace));
+    known.stop = timers.after(checkIntervalMs, () => this.#refresh(namespace));
     try {
       for (const pool of known.forecast.renew(pools)) this.onChange(keyOf(pool));
     } catch (err) {

@@ -33,7 +33,7 @@ import { outlooksOf } from './cache-outlooks.ts';
  * Maximum number of runs that are compiled per refresh, so that many schedules with the same time do not block the
  * operator.
  */
-const plansPerLook = 50;
+const maxPlansPerRefresh = 50;
 /** The maximum age of a cached forecast, after which a changed template or route shows in it. */
 const longestKeptMs = 60_000;
 
@@ -77,7 +77,7 @@ export class ScheduleForecasts {
     const before = this.#known;
     this.#known = new Map();
     let routes: RouteTable | undefined;
-    let plansLeft = plansPerLook;
+    let plansLeft = maxPlansPerRefresh;
     for (const schedule of cronWorkflows.group(this.#namespace)) {
       if (dueAtOf(schedule) > untilMs) continue;
       let known = before.get(schedule.metadata.uid);

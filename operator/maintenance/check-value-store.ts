@@ -7,7 +7,7 @@ import { ValueBooks } from '#io/values/redis/value-books.ts';
 import { objectStoreOf } from '../connections/object-store-of.ts';
 import type { Job } from './job.ts';
 
-const usualLookMs = 5 * 60_000;
+const checkIntervalMs = 5 * 60_000;
 /** The interval between checks while the store is failing. */
 const soonMs = 15_000;
 /**
@@ -17,7 +17,7 @@ const soonMs = 15_000;
 const noRun = 'arpeggio-looks-at-the-store';
 
 /** How often the workers' report about a volume is read. */
-const volumeLookMs = 5_000;
+const volumeCheckIntervalMs = 5_000;
 const mostCharacters = 500;
 
 /**
@@ -31,7 +31,7 @@ export const checkValueStore: Job = ({ config, valueStoreTroubles }) => ({
       const run = async (): Promise<number> => {
         const trouble = await store.removeRun(noRun).then(() => undefined, errorText);
         note(valueStoreTroubles, trouble);
-        return trouble === undefined ? usualLookMs : soonMs;
+        return trouble === undefined ? checkIntervalMs : soonMs;
       };
       return { run, startsAtOnce: true };
     }
@@ -43,6 +43,6 @@ export const checkValueStore: Job = ({ config, valueStoreTroubles }) => ({
       const text = await books.trouble().catch(() => undefined);
       note(valueStoreTroubles, text && cutText(plainLine(text), mostCharacters));
     };
-    return { run, everyMs: volumeLookMs, startsAtOnce: true };
+    return { run, everyMs: volumeCheckIntervalMs, startsAtOnce: true };
   },
 });

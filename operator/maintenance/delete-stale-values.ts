@@ -13,7 +13,7 @@ import { objectStoreOf } from '../connections/object-store-of.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
 import type { ConnectionWork, Job, JobDeps, JobScope } from './job.ts';
 
-const lookEveryMs = 5 * 60_000;
+const checkIntervalMs = 5 * 60_000;
 /**
  * Delay between the deletion of a Workflow and the scan. A scan may list all Workflows, so deletions that come close
  * together share one.
@@ -61,7 +61,7 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
     // The watch cache may lack a Workflow that has just been created, or that another operator drives.
     return unread.length === 0 ? [] : notNeededBy(await deps.reflectors.workflows.listAfresh(), unread, nowMs());
   };
-  const look = async (): Promise<void> => {
+  const scan = async (): Promise<void> => {
     const folders = await books.runs();
     [waitingSinceMs, stillWaiting] = [stillWaiting, new Map<string, number>()];
     for (const folder of await staleFolders(cached, folders, staleAmong)) {
@@ -70,7 +70,7 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
       await (store?.removeRun(folder) ?? books.leaveToWorkers(folder));
     }
     // The next step reads the users of every cached value, so the extra scans that follow deleted Workflows skip it.
-    if (nowMs() - usersAtMs < lookEveryMs - gatherMs) return;
+    if (nowMs() - usersAtMs < checkIntervalMs - gatherMs) return;
     usersAtMs = nowMs();
     await cached.dropStaleUsers(folders.filter(isCacheFolder), staleAmong);
   };
@@ -78,8 +78,8 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
   runWithin(gatherMs);
   return {
     run: async () => {
-      await look().catch((error: unknown) => log.warn({ ...connection.ref, error: errorText(error) }, message));
-      return lookEveryMs;
+      await scan().catch((error: unknown) => log.warn({ ...connection.ref, error: errorText(error) }, message));
+      return checkIntervalMs;
     },
   };
 }

@@ -19,7 +19,7 @@ const leaseMs = 10_000;
 const reportAfterMs = 15_000;
 /** How long a worker and its node must both be unresponsive before the messages are requeued. */
 const givenUpAfterMs = 60_000;
-const lookEveryMs = 5_000;
+const checkIntervalMs = 5_000;
 
 interface Watch {
   readonly sinceMs: number;
@@ -42,14 +42,14 @@ export const findSilentWorkers: Job = (deps) => ({
       const shown = [...watches.values()].flatMap((watch) => watch.shown ?? []);
       scope.note(silent, shown.length === 0 ? undefined : shown);
     };
-    const look = (uid: string, pod: Pod, nowMs: number): void => {
+    const check = (uid: string, pod: Pod, nowMs: number): void => {
       const watch = watches.get(uid) ?? {
         sinceMs: nowMs - leaseMs,
         sinceClockMs: clockMs() - leaseMs,
         lookedAtMs: -Infinity,
       };
       watches.set(uid, watch);
-      if (nowMs - watch.sinceMs < reportAfterMs || nowMs - watch.lookedAtMs < lookEveryMs) return;
+      if (nowMs - watch.sinceMs < reportAfterMs || nowMs - watch.lookedAtMs < checkIntervalMs) return;
       watch.lookedAtMs = nowMs;
       const message = 'could not find out about a silent worker; trying again';
       void scope.attempt({ message, about: podLocationOf(pod) }, async () => {
@@ -62,7 +62,7 @@ export const findSilentWorkers: Job = (deps) => ({
         const pods = silentPodsIn(scope.takesWrites() ? reading : undefined, scope, deps);
         for (const [uid, { shown }] of watches)
           if (!pods.has(uid) && watches.delete(uid) && shown !== undefined) show();
-        for (const [uid, pod] of pods) look(uid, pod, timers.nowMs());
+        for (const [uid, pod] of pods) check(uid, pod, timers.nowMs());
       },
     };
   },

@@ -29,7 +29,7 @@ export const foldRecords: Job = (deps) => {
         const [oldest] = users;
         if (oldest !== connection) return;
         folder ??= new AttemptFolder(connection, { ...deps, ...deps.config, observed, newToken: deps.ports.newToken });
-        while ((await folder.look([...users])) && !hasEnded());
+        while ((await folder.poll([...users])) && !hasEnded());
       };
       const close = (): void => {
         users.delete(connection);

@@ -62,7 +62,7 @@ export class RememberedQueues {
    * and each changes only the keys of its own namespaces.
    */
   async keep(parts: RememberingParts, signal: AbortSignal): Promise<void> {
-    if (this.#gained.size > 0 || textOf(this.#look(parts)) !== this.#stored) await this.#agree(parts, signal);
+    if (this.#gained.size > 0 || textOf(this.#collectRows(parts)) !== this.#stored) await this.#agree(parts, signal);
   }
 
   /**
@@ -74,7 +74,7 @@ export class RememberedQueues {
     if (signal.aborted) return;
     const stored = Object.entries(known?.data ?? {});
     this.#load(stored, parts);
-    const own = this.#look(parts);
+    const own = this.#collectRows(parts);
     const rows = [...stored.filter(([key]) => !parts.share.has(refOf(key).namespace)), ...own];
     this.#stored = '';
     if (textOf(rows) === textOf(stored) || (await isStored(parts, known, rows))) this.#stored = textOf(own);
@@ -94,7 +94,7 @@ export class RememberedQueues {
   }
 
   /** Adds the current TaskQueues, keeps connections without a TaskQueue open, and returns the rows to store. */
-  #look({ reflectors, connections, config, share }: RememberingParts): Rows {
+  #collectRows({ reflectors, connections, config, share }: RememberingParts): Rows {
     for (const queue of reflectors.taskQueues.list()) {
       const { namespace } = queue.metadata;
       if (share.has(namespace)) this.of({ namespace, name: queue.spec.connection }).queues.add(wireNameOf(queue));

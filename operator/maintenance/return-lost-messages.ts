@@ -68,7 +68,7 @@ export const returnLostMessages: Job = (deps, scopesIn) => {
 function watchHolders(ends: ReadonlyMap<string, WorkerEnd>, scope: JobScope, deps: JobDeps): ConnectionWork {
   // Since when the pod of a worker with claimed messages has been unknown.
   const unknownSinceMs = new Map<string, number>();
-  const look = (incarnation: string, nowMs: number): void => {
+  const checkHolder = (incarnation: string, nowMs: number): void => {
     const uid = incarnation.slice(0, incarnation.lastIndexOf('.'));
     const [pod] = deps.reflectors.pods.group(podUidGroup(uid));
     const sinceMs = unknownSinceMs.get(incarnation) ?? nowMs;
@@ -91,7 +91,7 @@ function watchHolders(ends: ReadonlyMap<string, WorkerEnd>, scope: JobScope, dep
       for (const known of unknownSinceMs.keys()) if (!holders.has(known)) unknownSinceMs.delete(known);
       for (const { podUid: uid, incarnation: upTo, isOver } of taken)
         if (isOver === true) void retire({ uid, end: 'Died', upTo }, scope, deps);
-      for (const incarnation of holders) look(incarnation, deps.timers.nowMs());
+      for (const incarnation of holders) checkHolder(incarnation, deps.timers.nowMs());
     },
   };
 }

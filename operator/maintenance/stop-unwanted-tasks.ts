@@ -9,7 +9,7 @@ import { podUidGroup } from '../observed/reflectors.ts';
 import type { Job, JobDeps } from './job.ts';
 
 /** How often the namespace is read while its pods are being deleted. */
-const lookEveryMs = 5_000;
+const checkIntervalMs = 5_000;
 
 /**
  * Kubernetes deletes a namespace's pods first, and waits for them before it deletes any Workflow. Without this job the
@@ -22,13 +22,13 @@ export const stopUnwantedTasks: Job = (deps) => ({
   onConnection: ({ connection, attempt }) => {
     const { reflectors, timers } = deps;
     const message = 'could not stop what runs in a namespace that goes; trying again';
-    let lookedAtMs = -Infinity;
+    let checkedAtMs = -Infinity;
     return {
       see: ({ reading }) => {
         const holders = [...new Set(reading?.taken?.map(({ podUid }) => podUid))];
         const going = holders.filter((uid) => reflectors.pods.group(podUidGroup(uid)).some(isAskedToGo));
-        if (going.length === 0 || timers.nowMs() - lookedAtMs < lookEveryMs) return;
-        lookedAtMs = timers.nowMs();
+        if (going.length === 0 || timers.nowMs() - checkedAtMs < checkIntervalMs) return;
+        checkedAtMs = timers.nowMs();
         void attempt({ message }, () => stop(connection, going, deps));
       },
     };

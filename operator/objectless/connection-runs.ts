@@ -23,9 +23,9 @@ import { newObjectlessUid, tagOf } from './objectless-uid.ts';
 import { RunSearch } from './run-search.ts';
 import { WorkflowGrants } from './workflow-grants.ts';
 
-const lookEveryMs = 500;
-const looksBetweenTrims = 4;
-const looksBetweenSweeps = 120;
+const checkIntervalMs = 500;
+const pollsBetweenTrims = 4;
+const pollsBetweenSweeps = 120;
 
 export interface ConnectionListener extends Pick<AuditOptions, 'hasCapacity'> {
   readonly onChange: (change: Change<ObjectlessRun>) => void;
@@ -56,10 +56,10 @@ export class ConnectionRuns {
   #driven: { readonly audit: RunAudit; readonly starter: CanvasStarter } | undefined;
   #hasRecords = false;
   #hasReleased = false;
-  #hasLooked = false;
-  #looks = 0;
+  #hasPolled = false;
+  #polls = 0;
   #isWoken = false;
-  #isLooking = false;
+  #isPolling = false;
   #isFailing = false;
   #isClosed = false;
   #stop: () => void = () => undefined;
@@ -113,7 +113,7 @@ export class ConnectionRuns {
   /** Call it when a TaskQueue of the connection has changed, and when its engine has opened. */
   wake(): void {
     this.#isWoken = true;
-    void this.#look();
+    void this.#poll();
   }
 
   /** Moves an ended run out of the live set. A failed run is promoted instead, if the rate limit allows. */
@@ -135,13 +135,13 @@ export class ConnectionRuns {
     this.shelf.store = undefined;
   }
 
-  async #look(): Promise<void> {
-    if (this.#isLooking || this.#isClosed) return;
+  async #poll(): Promise<void> {
+    if (this.#isPolling || this.#isClosed) return;
     const { log } = this.#options;
-    [this.#isLooking, this.#isWoken] = [true, false];
+    [this.#isPolling, this.#isWoken] = [true, false];
     this.#stop();
     try {
-      this.#grants.look(this.audit);
+      this.#grants.promoteDue(this.audit);
       this.handOvers.goOn();
       const store = this.shelf.store ?? (await this.#open());
       if (store !== undefined) await this.#attend(store);
@@ -151,18 +151,18 @@ export class ConnectionRuns {
       if (!this.#isFailing) log.warn({ ...this.ref, error: errorText(error) }, message);
       this.#isFailing = true;
     }
-    this.#isLooking = false;
-    this.#lookLater(this.#wasWoken() && !this.#isFailing ? 0 : lookEveryMs);
+    this.#isPolling = false;
+    this.#schedulePoll(this.#wasWoken() && !this.#isFailing ? 0 : checkIntervalMs);
   }
 
   #wasWoken(): boolean {
     return this.#isWoken;
   }
 
-  #lookLater(ms: number): void {
+  #schedulePoll(ms: number): void {
     this.#stop();
     const isNeeded = this.shelf.runs.size > 0 || (this.#connection !== undefined && this.#isUsed());
-    if (isNeeded && !this.#isClosed) this.#stop = this.#options.timers.after(ms, () => void this.#look());
+    if (isNeeded && !this.#isClosed) this.#stop = this.#options.timers.after(ms, () => void this.#poll());
   }
 
   /**
@@ -173,7 +173,7 @@ export class ConnectionRuns {
     const queues = queuesOf(this.#options.reflectors, this.ref);
     if (queues.length === 0 && this.#isFailing && this.#isLoaded && this.shelf.runs.size === 0) return false;
     return (
-      !this.#hasLooked || this.shelf.revision !== '' || this.#hasRecords || this.#hasReleased || this.#takesCanvases()
+      !this.#hasPolled || this.shelf.revision !== '' || this.#hasRecords || this.#hasReleased || this.#takesCanvases()
     );
   }
 
@@ -202,10 +202,10 @@ export class ConnectionRuns {
     }
     await shelf.removeAbandoned();
     if (!this.#isUsed()) return;
-    const { revision, hasRecords, hasReleased, asked, owed } = await store.look();
+    const { revision, hasRecords, hasReleased, asked, owed } = await store.poll();
     if (revision !== shelf.revision) await shelf.agree();
     if (shelf.revision !== '') await this.#tidy(store);
-    [this.#hasRecords, this.#hasReleased, this.#hasLooked] = [hasRecords, hasReleased, true];
+    [this.#hasRecords, this.#hasReleased, this.#hasPolled] = [hasRecords, hasReleased, true];
     if (!(await this.#runAudit(store))) return;
     const { audit } = this;
     await answerRequests(asked, { ...this.#options, namespace: ref.namespace, shelf, store, audit });
@@ -250,9 +250,9 @@ export class ConnectionRuns {
   }
 
   async #tidy(store: ObjectlessStore): Promise<void> {
-    this.#looks += 1;
-    if (this.#looks % looksBetweenTrims === 0) await this.#trim(store);
-    if (this.#looks % looksBetweenSweeps === 1) await this.#sweepApart(store);
+    this.#polls += 1;
+    if (this.#polls % pollsBetweenTrims === 0) await this.#trim(store);
+    if (this.#polls % pollsBetweenSweeps === 1) await this.#sweepApart(store);
   }
 
   async #trim(store: ObjectlessStore): Promise<void> {

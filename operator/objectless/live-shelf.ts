@@ -135,7 +135,7 @@ export class LiveShelf {
   async #send(store: ObjectlessStore, writes: readonly ObjectlessWrite[]): Promise<readonly number[] | undefined> {
     const { newRevision, nowMs } = this.#options;
     const from = this.#revision ?? '';
-    if (writes.length === 0) return (await store.look()).revision === from ? [] : undefined;
+    if (writes.length === 0) return (await store.poll()).revision === from ? [] : undefined;
     const to = newRevision();
     const answer = await store.write({ from, to, nowMs: nowMs(), writes });
     if (answer === 'Outdated') return undefined;

@@ -297,7 +297,7 @@ async function keptIn(
 ): Promise<ReadonlySet<string>> {
   // The records are read first, because the engine may take a run over in the meantime.
   const recorded = (await store.records.read(uids.map(run48Of))).flatMap((record) => record?.uid ?? []);
-  const needsStored = kind === 'Any' || (await store.look()).hasReleased;
+  const needsStored = kind === 'Any' || (await store.poll()).hasReleased;
   await shelf.agree();
   return new Set([...recorded, ...liveUidsOf(shelf), ...(needsStored ? await store.uids() : [])]);
 }

@@ -19,13 +19,13 @@ const fewRuns = 1_000;
 /** Time in a queue and countdowns do not count. A new leader counts from zero. */
 export class WorkedTimes {
   readonly #worked = new Map<string, Worked>();
-  #lookedAtMs = -Infinity;
+  #sampledAtMs = -Infinity;
   #pruneFrom = fewRuns;
 
   /** Takes one sample, and returns the runs that have been running for long enough. */
-  look<T extends Timed>(runs: readonly T[], nowMs: number): T[] {
-    const before = this.#lookedAtMs;
-    this.#lookedAtMs = nowMs;
+  sample<T extends Timed>(runs: readonly T[], nowMs: number): T[] {
+    const before = this.#sampledAtMs;
+    this.#sampledAtMs = nowMs;
     const long = runs.filter(({ run: { metadata, objectless }, slots }) => {
       const { ms: earlierMs = 0, runningAtMs } = this.#worked.get(metadata.uid) ?? {};
       const isRunning = hasRunning(slots);

@@ -50,7 +50,7 @@ export class WorkflowGrants {
    * leader would not open the connection. If the API server then responds that the namespace is being deleted, the runs
    * end.
    */
-  look(audit: RunAudit | undefined): void {
+  promoteDue(audit: RunAudit | undefined): void {
     const { reflectors } = this.#options;
     const unwanted = [...this.#shelf.runs.values()].filter(({ objectless }) => objectless.isWanted !== true);
     const isLeft = unwanted.length > 0 && queuesOf(reflectors, this.#ref).length === 0;
@@ -97,7 +97,7 @@ export class WorkflowGrants {
       queue: watch.taskQueue,
       want: () => audit?.inspector.longRuns.delete(watch) === true && this.#promote(watch.name, watch.taskQueue, audit),
     }));
-    return [...this.#worked.look(timed, this.#options.timers.nowMs()), ...driven];
+    return [...this.#worked.sample(timed, this.#options.timers.nowMs()), ...driven];
   }
 
   #payOwed(audit: RunAudit, reserveQuota: ReserveQuota): void {

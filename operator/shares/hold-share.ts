@@ -19,7 +19,7 @@ export const shareTimes = {
 } as const;
 
 export interface HoldOptions extends ShareWorkOptions {
-  readonly lease: Pick<SharedLease, 'identity' | 'shares' | 'gone' | 'look' | 'change'>;
+  readonly lease: Pick<SharedLease, 'identity' | 'shares' | 'gone' | 'refresh' | 'change'>;
   readonly share: OwnShare;
   readonly demand: () => Demand;
   /** The namespaces in which the running term has a connection. */
@@ -92,7 +92,7 @@ class ShareHolder {
     if (isCertain()) this.#work.workIn(kept);
     const next = this.#next(demand);
     try {
-      await (next === lease.shares ? this.#lookLater() : this.#change(next));
+      await (next === lease.shares ? this.#pollLater() : this.#change(next));
       this.#isFailing = false;
     } catch (error) {
       if (!this.#isFailing) log.warn({ err: error }, 'cannot read or change the shares in the lease; trying again');
@@ -150,15 +150,15 @@ class ShareHolder {
       return;
     }
     await this.#rest(timers.chance() * 20);
-    await lease.look();
+    await lease.refresh();
   }
 
   /** Waits, and then rereads the Lease. An operator that is alone learns enough from the responses to its renewals. */
-  async #lookLater(): Promise<void> {
+  async #pollLater(): Promise<void> {
     const { lease, timers } = this.#options;
     const isAlone = lease.shares.operators.length === 1;
     await this.#rest(isAlone ? leaseTimes.renewEveryMs : leaseTimes.retryEveryMs * (0.8 + timers.chance() * 0.4));
-    if (lease.shares.operators.length > 1 && this.isMember) await lease.look();
+    if (lease.shares.operators.length > 1 && this.isMember) await lease.refresh();
   }
 
   #rest(ms: number): Promise<void> {

@@ -35,7 +35,7 @@ function runOf(name: string, state?: string): ObjectlessRun {
 }
 
 async function write(store: ObjectlessStore, nowMs: number, ...writes: ObjectlessWrite[]) {
-  return store.write({ from: (await store.look()).revision, to: randomUUID(), nowMs, writes });
+  return store.write({ from: (await store.poll()).revision, to: randomUUID(), nowMs, writes });
 }
 
 const add = (name: string): ObjectlessWrite => ({ is: 'Add', run: runOf(name) });
@@ -112,9 +112,9 @@ describe.each([
     await write(store, 1, add('a'));
     const asked = [await store.ask('a', 'Retry'), await store.ask('a', 'Cancel'), await store.ask('b', 'Cancel')];
     expect(asked).toEqual([true, true, false]);
-    expect((await store.look()).asked.map(({ request }) => request)).toEqual(['Retry', 'Cancel']);
+    expect((await store.poll()).asked.map(({ request }) => request)).toEqual(['Retry', 'Cancel']);
     await write(store, 2, { is: 'Answer', name: 'a', request: 'Retry' });
-    expect((await store.look()).asked).toEqual([{ name: 'a', request: 'Cancel' }]);
+    expect((await store.poll()).asked).toEqual([{ name: 'a', request: 'Cancel' }]);
   });
 });
 

@@ -58,7 +58,7 @@ export function recordSuite(open: () => RecordPlace): void {
       claim: (name: string, step: number, outcome: StepOutcome = 'Succeeded', isChordMember = false) =>
         claims.claim({ uid: uidOf(name), stepId: encodedIdOf(uidOf(name), step), outcome, isChordMember }),
       write: async (...writes: ObjectlessWrite[]) =>
-        store.write({ from: (await store.look()).revision, to: randomUUID(), nowMs: Date.now(), writes }),
+        store.write({ from: (await store.poll()).revision, to: randomUUID(), nowMs: Date.now(), writes }),
       finish: (name: string, { maxFinished = 10, surplusIds = [] as string[] } = {}) =>
         records.finish([{ name, ttlMs: 3_600_000, surplusIds }], maxFinished),
     };
@@ -83,9 +83,9 @@ export function recordSuite(open: () => RecordPlace): void {
       { name: 'b' },
       { name: 'a' },
     ]);
-    expect(await store.look()).toMatchObject({ hasRecords: true, hasReleased: false });
+    expect(await store.poll()).toMatchObject({ hasRecords: true, hasReleased: false });
     for (const name of ['a', 'b']) await records.remove(name);
-    expect([await records.sizes(), (await store.look()).hasRecords]).toEqual([{ Live: 0, Succeeded: 0 }, false]);
+    expect([await records.sizes(), (await store.poll()).hasRecords]).toEqual([{ Live: 0, Succeeded: 0 }, false]);
   });
 
   test('a name and 48 bits belong to one run, and a repeated add changes nothing', async () => {
@@ -174,7 +174,7 @@ export function recordSuite(open: () => RecordPlace): void {
     const asked = [await records.request('b', 'Cancel'), await records.request('b', 'Workflow')];
     asked.push(await records.request('a', 'Cancel'), await records.request('c', 'Cancel'));
     expect(asked).toEqual([true, true, true, false]);
-    expect((await store.look()).asked).toEqual([
+    expect((await store.poll()).asked).toEqual([
       { name: 'b', request: 'Workflow' },
       { name: 'a', request: 'Cancel' },
     ]);
@@ -187,11 +187,11 @@ export function recordSuite(open: () => RecordPlace): void {
     const { store, records, finish, poll } = place;
     await place.setResult('surplus', resultOf('SUCCESS'));
     expect([await finish('a', { surplusIds: ['surplus'] }), await finish('a')]).toEqual([['a'], []]);
-    expect([await place.hasResult('surplus'), (await store.look()).owed]).toEqual([false, ['a']]);
+    expect([await place.hasResult('surplus'), (await store.poll()).owed]).toEqual([false, ['a']]);
     const { owed, records: read } = await poll({ taskQueues: ['canvases', 'other'], hints: ['a'] });
     expect([[...owed.values()], read]).toEqual([[['c'], []], []]);
     await finish('b', { maxFinished: 1 });
-    expect([await records.sizes(), (await store.look()).owed]).toEqual([{ Live: 1, Succeeded: 1 }, []]);
+    expect([await records.sizes(), (await store.poll()).owed]).toEqual([{ Live: 1, Succeeded: 1 }, []]);
     expect(await records.add(recordOf('a'))).toBe('Taken');
   });
 

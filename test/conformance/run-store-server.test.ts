@@ -30,9 +30,9 @@ function openClient(url: string): Redis {
 }
 
 /** A store that is watched, once its server has been seen; it looks so seldom that only new connections count. */
-async function watched(url: string, lookEveryMs = 3_600_000) {
+async function watched(url: string, checkIntervalMs = 3_600_000) {
   const client = openClient(url);
-  const store = new RedisRunStore({ client, prefix: '', lookEveryMs });
+  const store = new RedisRunStore({ client, prefix: '', checkIntervalMs });
   const onChanged = vi.fn();
   closing.push(store.watchServer(onChanged));
   await client.ping();

@@ -45,7 +45,7 @@ function openPlace() {
     },
     succeeded: async (task: string) => (await kept.tallies(hour)).get(task)?.succeeded,
     warnings: async (namespace = 'ml', atMs = nowMs) =>
-      recordWarnings(await turns.look(), { namespace, sinceMs: undefined, inUseSinceMs: 0, nowMs: atMs }),
+      recordWarnings(await turns.peek(), { namespace, sinceMs: undefined, inUseSinceMs: 0, nowMs: atMs }),
   };
 }
 
@@ -58,7 +58,7 @@ test.each([
   await fold();
   const asked = { namespace: 'ml', sinceMs: nowMs - askedAgoMs, inUseSinceMs: nowMs - inUseForMs, nowMs };
   const expected = warns ? [expect.stringContaining('nothing is known of tasks before')] : [];
-  expect(recordWarnings(await turns.look(), asked)).toEqual(expected);
+  expect(recordWarnings(await turns.peek(), asked)).toEqual(expected);
 });
 
 test('a turn that a leader left unfinished is counted once by the next', async () => {
@@ -119,7 +119,7 @@ test('records.maxAge shortens attempts, their counts and the costs of ended runs
   const minute = { stepMs: 60_000, startMs: stepStart(nowMs, 60_000) };
   expect(await client.pttl(kept.keyOf(minute))).toBeLessThanOrEqual(maxAgeMs + 60_000);
   const asked = { namespace: 'ml', sinceMs: nowMs - 2 * maxAgeMs, inUseSinceMs: 0, nowMs };
-  expect(recordWarnings(await turns.look(), asked)).toEqual([expect.stringContaining('older than records.maxAge')]);
+  expect(recordWarnings(await turns.peek(), asked)).toEqual([expect.stringContaining('older than records.maxAge')]);
 });
 
 test.each([true, false])('an attempt that was lost and then ends counts once; its pod is there: %s', async (hasPod) => {

@@ -43,7 +43,7 @@ async function failingAfter(story: string, showsErrors = true): Promise<BeatEntr
       else if (mark === undefined) entry = { ...entry, lastTaskId: first, lastRunAt: secondsTimeOf(nowMs) };
       else await end(first === mark ? Array.from({ length: 20 }, () => randomUUID()) : [first], mark);
     }
-    await outcomes.look([entry], kept, nowMs);
+    await outcomes.refresh([entry], kept, nowMs);
   }
   return outcomes.withFailing([entry])[0]?.failing;
 }

@@ -16,7 +16,7 @@ const pods: RunningDataApi[] = [];
 beforeAll(async () => {
   cluster = await borrowCluster();
   // Certificates are renewed after two thirds of their life.
-  const settings = { certificateLifeMs: 45_000, lookEveryMs: 500 };
+  const settings = { certificateLifeMs: 45_000, checkIntervalMs: 500 };
   for (const address of addresses) pods.push(await startTestDataApi(cluster, address, settings));
 });
 afterAll(async () => {

@@ -47,7 +47,7 @@ afterAll(async () => {
 });
 
 test('the record of tasks begins before the first task, and no list or search warns', async () => {
-  await expect.poll(async () => (await new RecordTurns(client, 'demo:').look()).progress).toBeDefined();
+  await expect.poll(async () => (await new RecordTurns(client, 'demo:').peek()).progress).toBeDefined();
   const [doctor, summary, search] = await Promise.all([
     plugin('doctor'),
     plugin('tasks', 'summary', '--since', '24h'),

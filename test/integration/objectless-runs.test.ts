@@ -198,7 +198,7 @@ test('the next leader completes a hand-over, and no other Workflow gets the run'
   const run = await site.store.read(nameOf(id));
   if (run === undefined) throw new Error('the run is not stored');
   const wanted = { ...run, objectless: { ...run.objectless, isWanted: true } };
-  const from = (await site.stored.look()).revision;
+  const from = (await site.stored.poll()).revision;
   await site.stored.write({ from, to: 'crashed', nowMs: Date.now(), writes: [{ is: 'Change', run: wanted }] });
   const annotations = { ...run.metadata.annotations, [objectlessAnnotation]: `arpeggio/${run.metadata.uid}` };
   const object = {

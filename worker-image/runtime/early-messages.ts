@@ -8,7 +8,7 @@ import type { StoreVerdict, WorkerSchedule } from '#io/brokers/schedule.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
 /** How often to poll for due messages that other workers have stored. A worker sets a timer for its own. */
-const LOOK_EVERY_MS = 1_000;
+const POLL_INTERVAL_MS = 1_000;
 /** How long the worker holds a message that the schedule could not take, before it retries. */
 const STORE_AGAIN_MS = 2_000;
 
@@ -41,7 +41,7 @@ export class EarlyMessages {
     const { schedule, ports, queues } = options;
     this.#timer = new DueTimer({
       timers: ports,
-      release: async () => Math.min(await schedule.release(queues()), LOOK_EVERY_MS),
+      release: async () => Math.min(await schedule.release(queues()), POLL_INTERVAL_MS),
       onError: (error) => ports.log.debug({ err: error }, 'due messages could not go to their queues; trying again'),
     });
   }

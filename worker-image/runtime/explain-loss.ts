@@ -18,8 +18,8 @@ export async function explainLoss(message: TaskMessage, outcome: Outcome, ports:
   const readAll = () =>
     Promise.all(workers.map(async (each) => each && readCause(each).catch(() => 'Awaited' as const)));
   let found = await readAll();
-  for (let ms = 0; found.at(-1) === 'Awaited' && ms < causeTimes.waitMs; ms += causeTimes.lookEveryMs) {
-    await pause(ports, causeTimes.lookEveryMs);
+  for (let ms = 0; found.at(-1) === 'Awaited' && ms < causeTimes.waitMs; ms += causeTimes.checkIntervalMs) {
+    await pause(ports, causeTimes.checkIntervalMs);
     found = await readAll();
   }
   const cause = causeOfAll(found.map((each) => (typeof each === 'object' ? each.cause : unknownCause)));

@@ -17,14 +17,14 @@ import { chosenQueues, type Queue } from './chosen-queues.ts';
 import { backlogs } from './read-keys.ts';
 
 /** The operator sees the change within this time. Until then, workers may still schedule messages. */
-const LOOK_EVERY_MS = 1_500;
-const MOST_LOOKS_WITHOUT_PROGRESS = 20;
+const POLL_INTERVAL_MS = 1_500;
+const MAX_POLLS_WITHOUT_PROGRESS = 20;
 
 export async function unschedule(call: Call): Promise<number> {
   const queues = await chosenQueues(call);
   if (queues.length === 0) call.terminal.err('there are no TaskQueues\n');
   for (const queue of queues) await release(call, queue);
-  if (queues.length > 0) await rest(processTimers, LOOK_EVERY_MS, call.signal);
+  if (queues.length > 0) await rest(processTimers, POLL_INTERVAL_MS, call.signal);
   let isComplete = true;
   for (const queue of queues) {
     const left = leftText(await untilEmpty(call, queue));
@@ -68,14 +68,14 @@ function leftText({ scheduled, parked }: BacklogFields): string {
 
 /** Polls the backlog, and resolves to it when nothing remains or the counts stop falling. */
 async function untilEmpty({ cluster, signal }: Call, { metadata: { name, namespace } }: Queue): Promise<BacklogFields> {
-  for (let [fewest, looks] = [Infinity, 0]; ;) {
+  for (let [fewest, polls] = [Infinity, 0]; ;) {
     const backlog = await readObject<BacklogFields & KubeObject>(cluster.client, backlogs, { name, namespace });
     if (backlog === undefined)
       throw new Unusable(`the data API does not count the messages of queue ${name}; kubectl arpeggio doctor says why`);
     const left = backlog.scheduled + (backlog.parked ?? 0);
-    looks = left < fewest ? 0 : looks + 1;
+    polls = left < fewest ? 0 : polls + 1;
     fewest = Math.min(fewest, left);
-    if (leftText(backlog) === '' || looks === MOST_LOOKS_WITHOUT_PROGRESS) return backlog;
-    await rest(processTimers, LOOK_EVERY_MS, signal);
+    if (leftText(backlog) === '' || polls === MAX_POLLS_WITHOUT_PROGRESS) return backlog;
+    await rest(processTimers, POLL_INTERVAL_MS, signal);
   }
 }

@@ -13,7 +13,7 @@ import { askingContainer, buildAskingPod, type Start } from './asking-pod.ts';
 import type { InitOptions } from './init-options.ts';
 import { hasBegun, judgeEnding, type ContainerState, type Ending } from './pod-ending.ts';
 
-const lookEveryMs = 500;
+const checkIntervalMs = 500;
 /**
  * How long the image's ENTRYPOINT may take to start Python. One that ignores its arguments never does, while one that
  * migrates a database may need this long.
@@ -66,7 +66,7 @@ async function untilEnded(call: Call, name: ObjectName, { timeoutMs }: InitOptio
       const says = `no answer within ${durationText(timeoutMs)}: ${delayOf(pod)}; --timeout gives it more time`;
       return { is: 'Failed', says, log };
     }
-    await wait(lookEveryMs, undefined, { signal: call.signal });
+    await wait(checkIntervalMs, undefined, { signal: call.signal });
   }
 }
 

@@ -25,7 +25,7 @@ export class PodFollower {
   /**
    * Lists the pods, and opens the logs that are not open. Throws permanent API errors, such as a missing permission.
    */
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure as Error;
     const pods = await workerPods(this.#cluster, this.#scope.namespace).catch((error: unknown) => {
       // The next poll lists the pods again.

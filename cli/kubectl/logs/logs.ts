@@ -101,7 +101,7 @@ async function listen(call: Call, workflow: Workflow, { wanted, onLine: hear, se
   try {
     for await (const seen of followRun(call, workflow)) {
       last = seen;
-      await follower.look();
+      await follower.poll();
       await see?.(seen);
     }
     await pause(trailingLinesWaitMs, undefined, { signal }).catch(() => undefined);

@@ -10,7 +10,7 @@ import type { Terminal } from '../../show/terminal.ts';
 import type { SeenElement, SeenElements } from './element-states.ts';
 import { skipCauses } from './skip-causes.ts';
 
-export interface TreeLook {
+export interface RunTreeOptions {
   readonly style: Terminal['style'];
   /** Maximum number of lines. Wide groups are collapsed until the tree fits. */
   readonly maxLines: number;
@@ -20,7 +20,7 @@ const widestLabel = 56;
 const urgency: Readonly<Record<string, number>> = { Failed: 4, Lost: 4, Running: 3, Retrying: 3, Queued: 2, Held: 1 };
 
 /** Returns the lines of the tree. */
-export function runTree(graph: GraphElement, seen: SeenElements, { style, maxLines }: TreeLook): readonly string[] {
+export function runTree(graph: GraphElement, seen: SeenElements, { style, maxLines }: RunTreeOptions): readonly string[] {
   const rows = fittingRows(graph, maxLines, ({ path }) => urgency[seen.get(path)?.state ?? ''] ?? 0);
   const labels = rows.map(labelOf);
   const width = Math.min(widestLabel, Math.max(...labels.map(({ length }) => length)));

@@ -24,7 +24,7 @@ export interface RunFacts {
   readonly destination?: Destination;
 }
 
-export interface ViewLook {
+export interface RunViewOptions {
   readonly style: Terminal['style'];
   readonly maxLines: number;
   readonly nowMs: number;
@@ -33,7 +33,7 @@ export interface ViewLook {
 /** Returns the lines to print. The tree is omitted if the spec is invalid. */
 export function runView(
   { workflow, tasks, around, destination = { options: {} } }: RunFacts,
-  { style, maxLines, nowMs }: ViewLook,
+  { style, maxLines, nowMs }: RunViewOptions,
 ): readonly string[] {
   const { metadata, status = {} } = workflow;
   const state = status.state ?? 'Pending';

@@ -40,8 +40,8 @@ async function watchLive(call: Call, workflow: Workflow): Promise<number> {
         facts = await factsOf(call, seen);
         readAtMs = Date.now();
       }
-      const look = { style: terminal.style, maxLines: terminal.size().rows - 1, nowMs: Date.now() };
-      area.draw(runView(facts, look));
+      const viewOptions = { style: terminal.style, maxLines: terminal.size().rows - 1, nowMs: Date.now() };
+      area.draw(runView(facts, viewOptions));
     }
   } finally {
     area.end();

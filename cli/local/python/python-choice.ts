@@ -76,8 +76,8 @@ function programOf(given: string | undefined, env: NodeJS.ProcessEnv): string {
  * as with pipx.
  */
 function withCelery(program: string | undefined): string | undefined {
-  const look = 'import importlib.util, sys; sys.exit(not importlib.util.find_spec("celery"))';
-  return program !== undefined && spawnSync(program, ['-c', look]).status === 0 ? program : undefined;
+  const probeScript = 'import importlib.util, sys; sys.exit(not importlib.util.find_spec("celery"))';
+  return program !== undefined && spawnSync(program, ['-c', probeScript]).status === 0 ? program : undefined;
 }
 
 function isFile(path: string): boolean {

@@ -8,7 +8,7 @@ import { workflowTemplateStatusSchema } from '../templates/workflow-template.ts'
 import { workerPoolNameRule, workerPoolSpecSchema, workerPoolStatusSchema } from '../worker-pool.ts';
 import { workflowStatusSchema } from '../workflow-status.ts';
 import { describedOnce } from './described-once.ts';
-import { withLookedUpFields } from './looked-up-fields.ts';
+import { withRestoredDescriptions } from './looked-up-fields.ts';
 import { withNullableKeys } from './nullable-keys.ts';
 import { mapProperties, toOpenApiSchema, type OpenApiSchema, type ValidationRule } from './open-api-schema.ts';
 import { printerColumns, type PrinterColumn } from './printer-columns.ts';
@@ -132,7 +132,7 @@ function buildServedSchema(kind: ResourceKind): OpenApiSchema {
   if (parts[kind].repeatsFields === undefined) return schema;
   const path = `${resourceNames[kind].singular}.spec`;
   return mapProperties(schema, (field, key) =>
-    key === 'spec' ? withLookedUpFields(describedOnce(field, path), path) : field,
+    key === 'spec' ? withRestoredDescriptions(describedOnce(field, path), path) : field,
   );
 }
 

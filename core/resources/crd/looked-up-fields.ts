@@ -7,7 +7,7 @@ import { mapProperties, type OpenApiSchema } from './open-api-schema.ts';
  * Maps the path at which each field is usually written to the path that has its full description. The size limit of the
  * CRD allows only a few more.
  */
-const lookedUp: Readonly<Record<string, string>> = {
+const fullDescriptionPaths: Readonly<Record<string, string>> = {
   'chain.map.batch': 'map.batch',
   'chain.map.cache': 'cache',
   'chain.map.maxFailures': 'map.maxFailures',
@@ -19,8 +19,8 @@ const lookedUp: Readonly<Record<string, string>> = {
 };
 
 /** Gives these fields of a shortened spec the first sentence of their description, and a pointer to the rest. */
-export function withLookedUpFields(spec: OpenApiSchema, path: string): OpenApiSchema {
-  return Object.entries(lookedUp).reduce((schema, [nestedPath, first]) => {
+export function withRestoredDescriptions(spec: OpenApiSchema, path: string): OpenApiSchema {
+  return Object.entries(fullDescriptionPaths).reduce((schema, [nestedPath, first]) => {
     const field = first.split('.').reduce((each, name) => (each.items ?? each).properties?.[name] ?? {}, spec);
     return describedAt(schema, nestedPath.split('.'), `${firstSentence(field)} See kubectl explain ${path}.${first}.`);
   }, spec);

@@ -35,7 +35,7 @@ export interface AheadPlan {
   /** The outcomes of the predictions that have just lost their pods. */
   readonly outcomes: readonly GuessOutcome[];
   /** When the plan will change even if its inputs do not. `Infinity` if never. */
-  readonly lookAgainAtMs: number;
+  readonly recheckAtMs: number;
 }
 
 /** Work that is no longer expected has usually become due. Its pods wait this long for it to appear in a queue. */
@@ -67,7 +67,7 @@ export function planAhead(spec: AheadSpec, seen: AheadObservation, known: readon
     .map((guess) => outcomeOf(guess, isUsed(guess, planning), spec.startMs, nowMs));
   const idle = before.filter((guess) => !granted.has(guess.id) && isRemembered(guess, planning));
   const guesses = [...granted.values(), ...idle.map((guess) => withoutPods(guess, nowMs))];
-  return { guesses, outcomes, lookAgainAtMs: nextChange(guesses, planning) };
+  return { guesses, outcomes, recheckAtMs: nextChange(guesses, planning) };
 }
 
 /**

@@ -31,13 +31,13 @@ export function judgeOf(plan: Plan, state: RunState, run: RunFacts): Judge {
     try {
       const judged = conditionHolds(when.condition, {
         result: when.condition.usesResult
-          ? lookedAt(() => inputOf(plan, state, { step: step.index, member }))
+          ? readForCondition(() => inputOf(plan, state, { step: step.index, member }))
           : undefined,
         // `Continued` only concerns what follows the step. For a condition, the step failed.
         stepState: (name) => (stateOf(name) === 'Continued' ? 'Failed' : stateOf(name)),
         stepResult: (name) =>
           isDone(stateOf(name))
-            ? lookedAt(() => valueOf(plan, state, { step: stepNamed(when.steps, name), member }))
+            ? readForCondition(() => valueOf(plan, state, { step: stepNamed(when.steps, name), member }))
             : undefined,
         run,
       });
@@ -58,7 +58,7 @@ export function judgeOf(plan: Plan, state: RunState, run: RunFacts): Judge {
  */
 const tooLong = ' '.repeat(limits.conditionValueBytes + 1) as JsonText;
 
-function lookedAt(value: () => JsonText | undefined): JsonText | undefined {
+function readForCondition(value: () => JsonText | undefined): JsonText | undefined {
   try {
     const text = value();
     return text !== undefined && hasReference(text) ? tooLong : text;

@@ -15,16 +15,16 @@ export interface Items {
  * `Closed`, so they are not due and do not count as demand. Members start in order, so one that has started is never
  * among those.
  */
-export function admitInOrder(items: Items, permits: number, look: (items: Items) => Fold): Fold {
+export function admitInOrder(items: Items, permits: number, evaluateRange: (items: Items) => Fold): Fold {
   const { end, admission } = items;
-  if (admission !== 'Open' || permits >= end - items.first) return look(items);
+  if (admission !== 'Open' || permits >= end - items.first) return evaluateRange(items);
   const fold = newFold();
   let { first } = items;
   while (first < end && fold.unfinished < permits) {
     const next = Math.min(end, first + permits - fold.unfinished);
-    addFold(fold, look({ first, end: next, admission }));
+    addFold(fold, evaluateRange({ first, end: next, admission }));
     first = next;
   }
-  if (first < end) addFold(fold, look({ first, end, admission: 'Closed' }));
+  if (first < end) addFold(fold, evaluateRange({ first, end, admission: 'Closed' }));
   return fold;
 }

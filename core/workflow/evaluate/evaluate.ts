@@ -213,7 +213,7 @@ function visitSideBySide(
   const row: Row = {
     count: members.length,
     slotOf: (member) => (members[member] ?? 0) + spot.offset,
-    look: (within, first, end) => {
+    evaluateRange: (within, first, end) => {
       const fold = newFold();
       for (let at = first; at < end; at += 1) addToFold(fold, visit(within, members[at] ?? 0, spot, admission));
       return fold;
@@ -221,6 +221,6 @@ function visitSideBySide(
   };
   const isWide = walk.blocks !== undefined && members.length > walk.blocks.members;
   const fold =
-    isWide && !holdMap(walk.plan, members) ? visitRow(walk, row, admission) : row.look(walk, 0, row.count, Infinity);
+    isWide && !holdMap(walk.plan, members) ? visitRow(walk, row, admission) : row.evaluateRange(walk, 0, row.count, Infinity);
   return foldedState(fold);
 }

@@ -27,7 +27,7 @@ export function visitMap(walk: Walk, step: MapStep, { spot, admission, visit }: 
     slotOf: (member) => base + member * width,
     places: walk.givenUp === undefined ? step.maxParallel : undefined,
     isInner: step.map !== -1,
-    look: (within, first, end, permits) =>
+    evaluateRange: (within, first, end, permits) =>
       admitInOrder({ first, end, admission }, permits, (items) =>
         visitItems(within, { step, expanded, spot, visit }, items),
       ),

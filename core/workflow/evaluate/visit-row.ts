@@ -17,14 +17,14 @@ export interface Row {
   /** Whether this is an inner map. There may be thousands of these, so even their last members form a block. */
   readonly isInner?: boolean;
   /** Evaluates the members from `first` up to, not including, `end`, with the permits that earlier ones have left. */
-  readonly look: (walk: Walk, first: number, end: number, places: number) => Fold;
+  readonly evaluateRange: (walk: Walk, first: number, end: number, places: number) => Fold;
 }
 
 /** Returns the summary of the members' states, and adds their due tasks to the walk. */
 export function visitRow(walk: Walk, row: Row, admission: Admission): Fold {
   const { blocks } = walk;
   const { places = Infinity } = row;
-  if (blocks === undefined) return row.look(walk, 0, row.count, places);
+  if (blocks === undefined) return row.evaluateRange(walk, 0, row.count, places);
   const fold = newFold();
   let first = 0;
   // A block ends at the first slot of the next member, which a group does not know for its last members.
@@ -40,7 +40,7 @@ export function visitRow(walk: Walk, row: Row, admission: Admission): Fold {
     walk.nextDueTicks = earlier(walk.nextDueTicks, block.nextDueTicks);
     addFold(fold, block.fold);
   }
-  if (first < row.count) addFold(fold, row.look(walk, first, row.count, places - fold.unfinished));
+  if (first < row.count) addFold(fold, row.evaluateRange(walk, first, row.count, places - fold.unfinished));
   return fold;
 }
 
@@ -62,7 +62,7 @@ function blockAt(walk: Walk, blocks: Blocks, { row, first, admission, places }: 
   if (known !== undefined && holds(walk, known, admission) && admitsAlike(known, places)) return known;
   const own: Walk = { ...walk, due: new DueTasks(), nextDueTicks: undefined, openHandlers: 0, stopping: 0 };
   const unfinished = unfinishedOf(walk);
-  const fold = row.look(own, first, end, places);
+  const fold = row.evaluateRange(own, first, end, places);
   const block: Block = {
     ...{ fold, admission, isCancelled: walk.state.cancelled !== '', sinceTicks: walk.nowTicks },
     ...{ openHandlers: own.openHandlers, nextDueTicks: own.nextDueTicks },

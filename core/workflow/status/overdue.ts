@@ -66,7 +66,7 @@ function boundsAt(view: RunView, part: PartOfRow, nowTicks: number): Found {
   const [from, to] = [row.taskAt(first).at, row.taskAt(end - 1).at + 1];
   const known = blocks?.bounds.find(from, to);
   if (known !== undefined && holds(known, state, nowTicks)) return known;
-  const { overdue, ...bounds } = lookAt(part, view, nowTicks);
+  const { overdue, ...bounds } = scanSlice(part, view, nowTicks);
   if (overdue.length > 0) return { ...bounds, overdue };
   blocks?.bounds.keep(from, to, bounds);
   return bounds;
@@ -76,7 +76,7 @@ function holds({ isCancelled, sinceTicks, againTicks }: Bounds, { cancelled }: R
   return isCancelled === (cancelled !== '') && nowTicks >= sinceTicks && nowTicks < againTicks;
 }
 
-function lookAt({ row, first, end }: PartOfRow, view: RunView, nowTicks: number): Required<Found> {
+function scanSlice({ row, first, end }: PartOfRow, view: RunView, nowTicks: number): Required<Found> {
   const { state } = view;
   const overdue: Overdue[] = [];
   let nextTicks = Infinity;

@@ -39,7 +39,7 @@ export function claimMessages(broker: MemoryBroker, request: ClaimRequest): read
     request.queues.map((queue) => ({ queue, list: queueKey(queue, step) })),
   );
   const claim: Claim = { ...request, deliveries: [], room: Infinity };
-  const makesRoom = broker.deaths.areOpen && lists.some((source) => lookInto(broker, source, claim));
+  const makesRoom = broker.deaths.areOpen && lists.some((source) => claimSuspect(broker, source, claim));
   for (const source of makesRoom ? [] : lists) takeFrom(broker, source, claim);
   return claim.deliveries;
 }
@@ -47,7 +47,7 @@ export function claimMessages(broker: MemoryBroker, request: ClaimRequest): read
 /**
  * Claims the next message of this list if it is a suspect and fits. Returns true if this worker must free slots for it.
  */
-function lookInto(broker: MemoryBroker, source: PriorityList, claim: Claim): boolean {
+function claimSuspect(broker: MemoryBroker, source: PriorityList, claim: Claim): boolean {
   if (!broker.traffic.mayStart(source.queue)) return false;
   const { death, atOnce } = broker.deaths.suspicionOf(broker.front(source.list) ?? '') ?? {};
   if (death === undefined || atOnce === undefined) return false;

@@ -24,7 +24,7 @@ import { WishedQueues } from './wished-queues.ts';
  * task's message is acknowledged after this time. From then on only Redis has it.
  */
 const ACKNOWLEDGE_AFTER_MS = 10 * 60_000;
-const LOOK_EVERY_MS = 30_000;
+const ACK_CHECK_INTERVAL_MS = 30_000;
 /**
  * For this long after an empty claim from Redis, a message that wakes the worker is recorded without another such
  * claim, which saves each step of a chain a round trip. The script that records it checks the rules and the cordon
@@ -81,7 +81,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   #number = FIRST_NUMBER;
   #quietUntilMs = 0;
   #isWokenByMessage = false;
-  #stopLooking: () => void = () => undefined;
+  #cancelAckCheck: () => void = () => undefined;
 
   constructor(options: RabbitConsumerOptions, returned: RedisConsumer, taken: TakenMessages, courier: RabbitCourier) {
     this.incarnation = returned.incarnation;
@@ -211,7 +211,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   async end(): Promise<void> {
-    this.#stopLooking();
+    this.#cancelAckCheck();
     this.#returned.close();
     this.#waiting.clear();
     for (const { tag } of this.#unconfirmed) this.#taken.byTag.delete(tag);
@@ -306,7 +306,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   #acknowledgeOld(): void {
-    this.#stopLooking = processTimers.after(Math.min(LOOK_EVERY_MS, this.#acknowledgeAfterMs), () => {
+    this.#cancelAckCheck = processTimers.after(Math.min(ACK_CHECK_INTERVAL_MS, this.#acknowledgeAfterMs), () => {
       const before = processTimers.nowMs() - this.#acknowledgeAfterMs;
       const unconfirmed = new Set(this.#unconfirmed);
       const old = [...this.#taken.byTag.values()].filter((each) => each.atMs <= before && !unconfirmed.has(each));

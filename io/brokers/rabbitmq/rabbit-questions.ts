@@ -23,7 +23,7 @@ import type { KnownWorkers } from './known-workers.ts';
 const ANSWER_WITHIN_MS = 2_000;
 /** Idle workers reply within milliseconds. The wait is at least this long, for workers that are not known yet. */
 const ANSWER_AT_LEAST_MS = 250;
-const LOOK_EVERY_MS = 10;
+const POLL_INTERVAL_MS = 10;
 const CONNECT_WITHIN_MS = 5_000;
 
 type Workers = Pick<KnownWorkers, 'ready' | 'names' | 'markSeen' | 'isConnected'>;
@@ -137,7 +137,7 @@ export class RabbitQuestions implements AsksWorkers {
         return !tickets.every((ticket) => this.#replies.get(ticket)?.some(({ nodename }) => nodename === name));
       });
       if (passedMs >= ANSWER_WITHIN_MS || (silent.length === 0 && passedMs >= ANSWER_AT_LEAST_MS)) return silent;
-      await rest(processTimers, LOOK_EVERY_MS, new AbortController().signal);
+      await rest(processTimers, POLL_INTERVAL_MS, new AbortController().signal);
     }
   }
 }

@@ -92,12 +92,12 @@ export class CeleryHoldings {
       }
     }
     for (const part of chunksOf(fresh, TAGS_A_CALL)) {
-      for (const [tag, message] of await this.#lookAt(part)) known.set(tag, message);
+      for (const [tag, message] of await this.#readMessages(part)) known.set(tag, message);
     }
     this.#known = known;
   }
 
-  async #lookAt(messages: readonly (readonly [CeleryBook, string])[]): Promise<readonly [string, HeldMessage][]> {
+  async #readMessages(messages: readonly (readonly [CeleryBook, string])[]): Promise<readonly [string, HeldMessage][]> {
     const keys = messages.map(([{ name }]) => this.#keys.book(name).unacked);
     const tags = messages.map(([, tag]) => tag);
     const ends = (await answered(readEnds.run(this.#client, keys, tags))) as string[];

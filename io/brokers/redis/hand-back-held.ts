@@ -53,7 +53,7 @@ export interface HandBackPorts {
 export async function handBackHeld(ports: HandBackPorts, held: HeldMessages, end: WorkerEnd): Promise<number> {
   if (held.tags.length === 0) return 0;
   const { client, keys } = ports;
-  const { begun, deaths } = await lookInto(client, held);
+  const { begun, deaths } = await findStartedTasks(client, held);
   // An earlier, interrupted attempt may have recorded its suspects, and already requeued some of their messages.
   const recorded = Number(await answered(client.hget(keys.deaths, held.incarnation)));
   const tasks = Math.max(begun.size, recorded);
@@ -69,7 +69,7 @@ export async function handBackHeld(ports: HandBackPorts, held: HeldMessages, end
   return moved;
 }
 
-async function lookInto(client: Redis, { book, tags, mayHaveBegun }: HeldMessages): Promise<Gone> {
+async function findStartedTasks(client: Redis, { book, tags, mayHaveBegun }: HeldMessages): Promise<Gone> {
   const [begun, deaths] = [new Set<string>(), new Set<string>()];
   for await (const part of heldEntries(client, book.unacked, tags)) {
     if (part.length === 0) continue;

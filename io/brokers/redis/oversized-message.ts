@@ -13,14 +13,14 @@ export interface OversizedMessage {
 }
 
 /** Both scripts check the oldest message of a list. KEYS: the list. ARGV: the maximum size that can be read. */
-const lookAtOldest = `
+const checkOldest = `
 local text = redis.call('LINDEX', KEYS[1], -1)
 if not text or #text <= tonumber(ARGV[1]) then return false end
 local at = string.find(text, '"id":', 1, true)
 local id = at and string.match(text, '^"id":%s*"([^"]*)"', at) or ''
 `;
-const find = redisScript(`${lookAtOldest} return {id, string.sub(text, 1, 1000)}`);
-const remove = redisScript(`${lookAtOldest} if id == ARGV[2] then redis.call('RPOP', KEYS[1]) end`);
+const find = redisScript(`${checkOldest} return {id, string.sub(text, 1, 1000)}`);
+const remove = redisScript(`${checkOldest} if id == ARGV[2] then redis.call('RPOP', KEYS[1]) end`);
 
 /** Returns the oldest message of a list, if it is too large to read. Throws `BrokerUnavailable`. */
 export async function findOversized(client: Redis, list: string): Promise<OversizedMessage | undefined> {

@@ -10,7 +10,7 @@ const MOST_MESSAGES = 10_000;
 /** Maximum size of these messages. The operator accepts no reply larger than `limits.replyBytes`. */
 const MOST_BYTES = limits.replyBytes / 2;
 /** How many bytes the script reads at a time, if messages are of similar length. */
-const BYTES_A_LOOK = 1024 * 1024;
+const BATCH_BYTES = 1024 * 1024;
 
 /**
  * Returns 1 if it has read all elements and otherwise 0, and the texts. KEYS: a list. ARGV: the maximum number of
@@ -27,7 +27,7 @@ while #texts < most do
     texts[#texts + 1] = text
   end
   if #part < look and #texts < most then return {1, texts} end
-  look = math.max(1, math.min(500, math.floor(${BYTES_A_LOOK} * #texts / math.max(1, bytes))))
+  look = math.max(1, math.min(500, math.floor(${BATCH_BYTES} * #texts / math.max(1, bytes))))
 end
 return {0, texts}
 `);

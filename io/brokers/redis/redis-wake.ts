@@ -9,7 +9,7 @@ import type { QueueLists } from './queue-lists.ts';
 /** The timeout of blocking calls. It is shorter than the time after which an unresponsive server counts as dead. */
 const BLOCK_SECONDS = 5;
 /** How often to poll the lists that no blocking call watches: those of other priorities, which Celery fills. */
-const LOOK_EVERY_MS = 1_000;
+const POLL_INTERVAL_MS = 1_000;
 const AFTER_A_BREAK_MS = 500;
 /** How soon a cordoned worker tries again, in case it may claim messages after all. */
 const REST_MS = 250;
@@ -77,13 +77,13 @@ export class RedisWake {
     const { promise, resolve } = Promise.withResolvers<undefined>();
     this.#wake = () => resolve(undefined);
     signal.addEventListener('abort', this.#wake, { once: true });
-    const look = setInterval(() => void this.#look(), LOOK_EVERY_MS);
+    const pollTimer = setInterval(() => void this.#poll(), POLL_INTERVAL_MS);
     const again = this.#waitsForPermit ? setTimeout(this.#wake, againMs) : undefined;
     // Deferred, so that the result of a quick task is sent first. Somebody may be waiting for it.
     const standing = setImmediate(() => this.#watches.forEach((watch) => void this.#stand(watch)));
     await promise;
     clearImmediate(standing);
-    clearInterval(look);
+    clearInterval(pollTimer);
     clearTimeout(again);
     signal.removeEventListener('abort', this.#wake);
     this.#wake = undefined;
@@ -126,7 +126,7 @@ export class RedisWake {
     else if (this.#wake !== undefined && !this.#isClosed) void this.#stand(watch);
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { client, keys, lists, podUid } = this.#options;
     const watched = lists.listsOfAll(this.#open());
     try {

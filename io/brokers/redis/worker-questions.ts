@@ -20,8 +20,8 @@ import { askScript } from './scripts.ts';
 
 /** Celery's own clients wait for one second. A busy node gets one second more. */
 const ANSWER_WITHIN_MS = 2_000;
-const FIRST_LOOK_MS = 5;
-const LONGEST_LOOK_MS = 100;
+const MIN_POLL_MS = 5;
+const MAX_POLL_MS = 100;
 /** Replies that nobody reads expire after this time. */
 const REPLIES_SECONDS = 60;
 /** kombu's own lifetime for bindings that are not permanent. */
@@ -83,7 +83,7 @@ export class WorkerQuestions implements AsksWorkers {
    */
   async #awaited(list: string, count: number): Promise<readonly string[]> {
     const untilMs = Date.now() + ANSWER_WITHIN_MS;
-    for (let waitMs = FIRST_LOOK_MS; Date.now() < untilMs; waitMs = Math.min(LONGEST_LOOK_MS, waitMs * 2)) {
+    for (let waitMs = MIN_POLL_MS; Date.now() < untilMs; waitMs = Math.min(MAX_POLL_MS, waitMs * 2)) {
       if ((await answered(this.#client.llen(list))) > count) break;
       await after(waitMs);
     }

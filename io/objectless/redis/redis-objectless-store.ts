@@ -167,7 +167,7 @@ export class RedisObjectlessStore implements ObjectlessStore {
     return reply === 'Outdated' ? reply : { refused: reply as number[] };
   }
 
-  async look(): ReturnType<ObjectlessStore['look']> {
+  async poll(): ReturnType<ObjectlessStore['poll']> {
     const open = answered(this.#client.zrange(this.#key('asked'), 0, String(askedAtOnce - 1)));
     const unpaid = answered(this.#client.zrange(this.#key('owed'), 0, String(owedAtOnce - 1)));
     const exists = async (key: string): Promise<boolean> => (await answered(this.#client.exists(key))) > 0;

@@ -16,7 +16,7 @@ const CLAIM_SECONDS = 21;
 /** How long a finished chord is remembered, in case members report again. */
 const DONE_SECONDS = 300;
 const CLAIMED = -2;
-const LOOK_AGAIN_MS = 200;
+const POLL_INTERVAL_MS = 200;
 
 /**
  * Counts a member of a chord as Celery 5.7 does: only its first report counts, and one reporter gets the body. Returns
@@ -102,7 +102,7 @@ export class RedisChordCounter {
     for (;;) {
       const answer = await this.#report(part, token);
       if (answer !== CLAIMED || !takesOver) return answer === 1 ? token : undefined;
-      await after(LOOK_AGAIN_MS);
+      await after(POLL_INTERVAL_MS);
     }
   }
 

@@ -59,7 +59,7 @@ for _, key in ipairs(KEYS) do
   if not status or status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED' then redis.call('DEL', key) end
 end`);
 
-type Look<Found> = (keyPrefix: string, ids: readonly string[]) => Promise<readonly (Found | undefined)[]>;
+type ReadAtPrefix<Found> = (keyPrefix: string, ids: readonly string[]) => Promise<readonly (Found | undefined)[]>;
 
 /** The `ResultStore` in Redis. */
 export class RedisResultStore implements ResultStore {
@@ -168,7 +168,7 @@ export class RedisResultStore implements ResultStore {
    */
   async #anywhere<Found>(
     ids: readonly string[],
-    { look, headOf }: { readonly look: Look<Found>; readonly headOf: (found: Found) => string },
+    { look, headOf }: { readonly look: ReadAtPrefix<Found>; readonly headOf: (found: Found) => string },
   ): Promise<readonly (Found | undefined)[]> {
     const hasEnded = (found: Found | undefined): boolean => found !== undefined && mayHaveEnded(headOf(found));
     let all = await look(this.#keyPrefix, ids);

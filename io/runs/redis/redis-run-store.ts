@@ -50,7 +50,7 @@ export interface RedisRunStoreOptions {
    * How often to check the server's identity while somebody watches it, in addition to after each reconnect. Default
    * 5,000.
    */
-  readonly lookEveryMs?: number;
+  readonly checkIntervalMs?: number;
   /**
    * The addresses of the queues on this server. Default: in the client's database, with kombu's names and no prefix.
    */
@@ -63,15 +63,15 @@ export class RedisRunStore implements RunStore {
   readonly #keys: RunKeys;
   readonly #index: string;
   readonly #db: number;
-  readonly #lookEveryMs: number | undefined;
+  readonly #checkIntervalMs: number | undefined;
   readonly #addressOf: AdvanceContext['addressOf'];
 
-  constructor({ client, prefix, owner = '', lookEveryMs, addressOf }: RedisRunStoreOptions) {
+  constructor({ client, prefix, owner = '', checkIntervalMs, addressOf }: RedisRunStoreOptions) {
     this.#client = client;
     this.#keys = new RunKeys(prefix);
     this.#index = this.#keys.index(owner);
     this.#db = client.options.db ?? 0;
-    this.#lookEveryMs = lookEveryMs;
+    this.#checkIntervalMs = checkIntervalMs;
     this.#addressOf =
       addressOf ?? addressesOf({ db: this.#db, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
   }
@@ -188,7 +188,7 @@ export class RedisRunStore implements RunStore {
   }
 
   watchServer(onChanged: () => void): () => void {
-    return watchServer(this.#client, { lookEveryMs: this.#lookEveryMs, onChanged });
+    return watchServer(this.#client, { checkIntervalMs: this.#checkIntervalMs, onChanged });
   }
 
   /** Replies come as bytes, because slots are binary. */

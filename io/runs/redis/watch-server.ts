@@ -3,11 +3,11 @@
 import type { Redis } from 'ioredis';
 
 /** How often to check the server's identity. Behind a proxy the server may change while the connection stays. */
-const LOOK_EVERY_MS = 5_000;
+const CHECK_INTERVAL_MS = 5_000;
 
 export interface WatchServerOptions {
   /** The interval between checks, in addition to the one after each reconnect. Default 5,000. */
-  readonly lookEveryMs?: number | undefined;
+  readonly checkIntervalMs?: number | undefined;
   readonly onChanged: () => void;
 }
 
@@ -17,12 +17,12 @@ export interface WatchServerOptions {
  * and when it has to resynchronize from another server (Redis 7, `INFO`). Both are checked after every reconnect and at
  * intervals. Returns a function that stops watching.
  */
-export function watchServer(client: Redis, { lookEveryMs, onChanged }: WatchServerOptions): () => void {
+export function watchServer(client: Redis, { checkIntervalMs, onChanged }: WatchServerOptions): () => void {
   let known: string | undefined;
   /** The first check failed, so the server may have changed before its identity was known. */
   let hasMissed = false;
   let isStopped = false;
-  async function look(): Promise<void> {
+  async function check(): Promise<void> {
     const found = await identityOf(client);
     if (isStopped) return;
     if (found === undefined) {
@@ -33,17 +33,17 @@ export function watchServer(client: Redis, { lookEveryMs, onChanged }: WatchServ
     known = found;
     if (isOther) onChanged();
   }
-  const lookAgain = (): void => void look();
+  const startCheck = (): void => void check();
   const timer = setInterval(() => {
-    if (client.status === 'ready') lookAgain();
-  }, lookEveryMs ?? LOOK_EVERY_MS);
+    if (client.status === 'ready') startCheck();
+  }, checkIntervalMs ?? CHECK_INTERVAL_MS);
   timer.unref();
-  client.on('ready', lookAgain);
-  lookAgain();
+  client.on('ready', startCheck);
+  startCheck();
   return () => {
     isStopped = true;
     clearInterval(timer);
-    client.off('ready', lookAgain);
+    client.off('ready', startCheck);
   };
 }
 

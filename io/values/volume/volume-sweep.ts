@@ -4,7 +4,7 @@ import type { Timers } from '#core/base/timers.ts';
 import type { ValueBooks } from '../redis/value-books.ts';
 import type { ValueStore } from '../value-store.ts';
 
-const lookEveryMs = 15_000;
+const checkIntervalMs = 15_000;
 
 export interface VolumeSweepPorts {
   readonly store: Pick<ValueStore, 'removeRun'>;
@@ -16,15 +16,15 @@ export interface VolumeSweepPorts {
 /** Starts the loop. Several workers may delete the same values, which is harmless. The returned function stops it. */
 export function sweepVolume(ports: VolumeSweepPorts): () => void {
   let [isClosed, stop] = [false, (): void => undefined];
-  const look = async (): Promise<void> => {
+  const poll = async (): Promise<void> => {
     try {
       await deleteAll(ports, () => isClosed);
     } catch (error) {
       if (!isClosed) ports.warn((error as Error).message);
     }
-    if (!isClosed) stop = ports.after(lookEveryMs, () => void look());
+    if (!isClosed) stop = ports.after(checkIntervalMs, () => void poll());
   };
-  void look();
+  void poll();
   return () => {
     isClosed = true;
     stop();

@@ -33,7 +33,7 @@ export class BeatOutcomes {
   }
 
   /** Looks up the outcomes of the pending runs. Throws `BrokerUnavailable`, in which case they stay pending. */
-  async look(entries: readonly BeatEntry[], kept: KeptAttempts, nowMs: number): Promise<void> {
+  async refresh(entries: readonly BeatEntry[], kept: KeptAttempts, nowMs: number): Promise<void> {
     const runs = new Map(entries.map((entry) => [entry.name, withLatestRun(this.#runs.get(entry.name), entry)]));
     this.#runs = runs;
     const waiting = [...runs].filter(([, { open }]) => open.length > 0);

@@ -28,9 +28,9 @@ import { DeploymentApplier } from '../worker-pool/deployment-applier.ts';
 import { BeatOutcomes } from './beat-outcomes.ts';
 
 /** How often Redis is polled. There is no notification when a beat has sent a task. */
-const lookMs = 5_000;
+const pollIntervalMs = 5_000;
 /** The poll interval is at least this long for each entry, so a long schedule is read less often. */
-const lookMsForEachEntry = 5;
+const pollIntervalPerEntryMs = 5;
 /** The poll interval while no pod sends yet, or the watches have not synced. */
 const soonMs = 1_000;
 
@@ -113,7 +113,7 @@ export class BeatController implements Controller {
     try {
       const namespaceUid = (followed.namespaceUid ??= (await readNamespaceUid(client, namespace)) || namespace);
       const kept = new KeptAttempts({ client: results, prefix: settings.resultKeyPrefix, namespaceUid });
-      await followed.outcomes.look(entries, kept, nowMs());
+      await followed.outcomes.refresh(entries, kept, nowMs());
     } catch (error) {
       log.debug({ namespace, name, err: error }, 'the ends of the tasks of a beat could not be read');
     }
@@ -160,7 +160,7 @@ export class BeatController implements Controller {
     const conditions = [...others, ...buildConditions(own, [verdict], judgedAt)];
     const later = await this.#writer.write(pool, { ...status, conditions, beat });
     const isStarting = verdict.reason === 'BeatStarting';
-    const usualMs = Math.max(isStarting ? soonMs : lookMs, (beat?.entryCount ?? 0) * lookMsForEachEntry);
+    const usualMs = Math.max(isStarting ? soonMs : pollIntervalMs, (beat?.entryCount ?? 0) * pollIntervalPerEntryMs);
     return later ?? { requeueAfterMs: usualMs };
   }
 

@@ -17,7 +17,7 @@ import { takeCanvases, type Taken } from './take-canvas.ts';
 
 /** Maximum number of Workflow objects that one queue creates concurrently. */
 const objectsAtOnce = 8;
-const lookAgainMs = 250;
+const pollIntervalMs = 250;
 /** The delay that collects canvases arriving in quick succession into one batch, which costs much less for each. */
 const gatherMs = 20;
 /** How long until a canvas that the engine had no capacity for is read again. It may have left its queue by then. */
@@ -95,7 +95,7 @@ export class CanvasIntake {
     this.#blockedUntilMs.delete(key);
     if (waiting.length < most || !isTight(this.#bounds.get(key), room)) this.#bounds.delete(key);
     if (waiting.length === 0) return this.#awaitMessage(pass, room);
-    if (taken.includes('Waits')) return { requeueAfterMs: lookAgainMs };
+    if (taken.includes('Waits')) return { requeueAfterMs: pollIntervalMs };
     return { requeueAfterMs: makesObjects(queue, room) ? 0 : restAfter(waiting.length) };
   }
 
@@ -103,7 +103,7 @@ export class CanvasIntake {
     const { queue, ports, inner } = pass;
     inner.markEmpty();
     if (!makesObjects(queue, room)) ports.canvases.onMessage?.(wireNameOf(queue), () => this.#wake(keyOf(queue)));
-    return this.#lookAgain(pass);
+    return this.#pollIfNotEmpty(pass);
   }
 
   /** Admits child canvases from anywhere in a full queue, because the runs that fill it may be waiting for them. */
@@ -112,9 +112,9 @@ export class CanvasIntake {
     const found = await inner.next(queue, mostAtOnce(queue, room));
     const taken = await this.#take(await Promise.all(found.map((each) => each.open())), pass, room);
     if (taken.includes('NoRoom')) return { requeueAfterMs: blockedForMs };
-    if (taken.includes('Waits')) return { requeueAfterMs: lookAgainMs };
+    if (taken.includes('Waits')) return { requeueAfterMs: pollIntervalMs };
     const requeueAfterMs = found.length > 0 ? 0 : inner.restMs;
-    return requeueAfterMs === undefined ? this.#lookAgain(pass) : { requeueAfterMs };
+    return requeueAfterMs === undefined ? this.#pollIfNotEmpty(pass) : { requeueAfterMs };
   }
 
   async #take(waiting: readonly WaitingMessage[], pass: Pass, room: Room): Promise<readonly Taken[]> {
@@ -138,10 +138,10 @@ export class CanvasIntake {
    * Polls while the queue's last known depth is not zero. A queue is normally reconciled when its depth changes, but if
    * the last reading still counts messages that have been taken since, a new message may leave the depth unchanged.
    */
-  #lookAgain({ queue, inner }: Pass): Requeue | undefined {
+  #pollIfNotEmpty({ queue, inner }: Pass): Requeue | undefined {
     const reading = this.#deps.depths.get({ namespace: queue.metadata.namespace, name: queue.spec.connection });
     const waiting = (reading?.waiting.get(wireNameOf(queue)) ?? 0) + inner.handedOut.count;
-    return waiting === 0 ? undefined : { requeueAfterMs: lookAgainMs };
+    return waiting === 0 ? undefined : { requeueAfterMs: pollIntervalMs };
   }
 }
 

@@ -27,7 +27,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
   let running: RunningController | undefined;
   const intake = new CanvasIntake(deps, loads, (key) => running?.enqueue(key));
   const rules = new DirectRules(deps, (key) => running?.enqueue(key));
-  const look = async (queue: TaskQueue, signal: AbortSignal): Promise<Requeue | 'Closed' | undefined> => {
+  const reconcileQueue = async (queue: TaskQueue, signal: AbortSignal): Promise<Requeue | 'Closed' | undefined> => {
     const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
     const open = ports.get(ref);
     full.add(keyOf(queue));
@@ -45,7 +45,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
       reconcile: async (key, signal) => {
         full.delete(key);
         const queue = reflectors.taskQueues.get(key);
-        const again = queue !== undefined && takesCanvases(queue) ? await look(queue, signal) : 'Closed';
+        const again = queue !== undefined && takesCanvases(queue) ? await reconcileQueue(queue, signal) : 'Closed';
         if (queue === undefined || !takesCanvases(queue)) rules.remove(key);
         if (again === 'Closed') intake.forget(key);
         return again === 'Closed' ? undefined : again;

@@ -28,7 +28,7 @@ const mostKeptMs = 24 * 3_600_000;
 const leastKeptMs = 60_000;
 /** How long after a revoke Celery's workers may still write REVOKED under the id, whatever the canvas does. */
 const doubtfulMs = 5_000;
-const lookAgainMs = 500;
+const pollIntervalMs = 500;
 
 export interface CanvasResultDeps extends Omit<ControllerDeps, 'ports'> {
   readonly ports: CanvasPortsRegistry;
@@ -120,7 +120,7 @@ export class CanvasResultController implements Controller {
     const expiresSeconds = isLive(workflow) ? undefined : secondsToKeepOwn(text, resultExpiryOf(workflow));
     if (stored !== text) await results.store([{ id, text, isForWorkers: true, keepsEndsFrom, expiresSeconds }]);
     this.#lastStored.set(key, text);
-    return isDoubtful ? { requeueAfterMs: lookAgainMs } : undefined;
+    return isDoubtful ? { requeueAfterMs: pollIntervalMs } : undefined;
   }
 
   /**

@@ -163,10 +163,10 @@ function stateAfter(hasRead: boolean, hasRoom: boolean, isWorn: boolean): 'More'
 function runningIn(namespace: string, { objectless, reflectors }: Deps): (name: string) => boolean {
   const expected = new Set(reflectors.workflows.expected.list().map(keyOf));
   const known = new Map<string, boolean>();
-  const look = (name: string): boolean => {
+  const checkRunning = (name: string): boolean => {
     const key = `${namespace}/${name}`;
     const workflow = objectless.workflowAt(key);
     return workflow === undefined ? expected.has(key) : isRunning(workflow);
   };
-  return (name) => known.get(name) ?? known.set(name, look(name)).get(name) === true;
+  return (name) => known.get(name) ?? known.set(name, checkRunning(name)).get(name) === true;
 }

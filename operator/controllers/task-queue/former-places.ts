@@ -27,10 +27,10 @@ export async function findFormerLocations(queue: TaskQueue, deps: Deps): Promise
   const at = secondsTime(deps.nowMs());
   const left = isMoved && connection !== undefined && queueName !== undefined ? [{ connection, queueName, at }] : [];
   const locations = [...left, ...movedFrom].slice(0, maxFormerLocations);
-  return (await Promise.all(locations.map((location) => lookAt(location, queue.metadata.namespace, deps)))).flat();
+  return (await Promise.all(locations.map((location) => countWaiting(location, queue.metadata.namespace, deps)))).flat();
 }
 
-async function lookAt(location: FormerLocation, namespace: string, deps: Deps): Promise<readonly FormerLocation[]> {
+async function countWaiting(location: FormerLocation, namespace: string, deps: Deps): Promise<readonly FormerLocation[]> {
   const { connection, queueName, at } = location;
   const ref = { namespace, name: connection };
   if (queuesOf(deps.reflectors, ref).some((queue) => wireNameOf(queue) === queueName)) return [];

@@ -45,7 +45,7 @@ export class QueueStatusWriter {
     const next = { ...seen, ...sameSince(shown, seen) };
     const waitMs = this.#waitMs(keyOf(queue), shown, next);
     if (waitMs > 0) return { requeueAfterMs: waitMs };
-    return (await this.#writer.write(queue, next)) ?? lookAgain(next);
+    return (await this.#writer.write(queue, next)) ?? requeueForRates(next);
   }
 
   forget(key: string): void {
@@ -66,7 +66,7 @@ export class QueueStatusWriter {
 }
 
 /** Rates keep changing while nothing happens, until they reach 0. */
-function lookAgain({ rateIn, rateOut }: TaskQueueStatus): Requeue | undefined {
+function requeueForRates({ rateIn, rateOut }: TaskQueueStatus): Requeue | undefined {
   if (rateIn === undefined) return { requeueAfterMs: FIRST_RATE_MS };
   return rateIn === NO_RATE && rateOut === NO_RATE ? undefined : { requeueAfterMs: RENEW_MS };
 }

@@ -33,7 +33,7 @@ import { wakeQueues } from './wake-queues.ts';
 /** How long until a failure to declare a queue or store its rules is retried. */
 const prepareAgainMs = 5_000;
 /** How long until it is verified that the stored rules are still there. */
-const lookAgainMs = 2_000;
+const verifyRulesAfterMs = 2_000;
 
 /** Creates the controller and the subscriptions that trigger it. */
 export function createTaskQueueController(deps: ControllerDeps): ControllerSetup {
@@ -81,7 +81,7 @@ interface Found {
 }
 
 function requeueFor({ stored, difference, movedFrom }: Found, later: Requeue | undefined): Requeue | undefined {
-  if (stored !== undefined) return { requeueAfterMs: stored === 'Stored' ? lookAgainMs : prepareAgainMs };
+  if (stored !== undefined) return { requeueAfterMs: stored === 'Stored' ? verifyRulesAfterMs : prepareAgainMs };
   if (movedFrom.length > 0) return { requeueAfterMs: Math.min(countAgainMs, later?.requeueAfterMs ?? Infinity) };
   return later ?? (difference === undefined ? undefined : { requeueAfterMs: compareAgainMs });
 }

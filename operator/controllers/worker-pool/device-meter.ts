@@ -23,7 +23,7 @@ const writeEveryMs = 5 * 60_000;
  * How often the workers' reports are sampled. A killed worker loses its total, so its work since the last sample is
  * lost.
  */
-const lookEveryMs = 10_000;
+const checkIntervalMs = 10_000;
 
 interface Meter {
   readonly sinceMs: number;
@@ -52,7 +52,7 @@ export class DeviceMeter {
   #meter: Meter | undefined;
 
   /** Takes a sample, and returns the totals for status. Undefined for a pool that never had an accelerator. */
-  look(pool: WorkerPool, { pods, leases }: SeenPods, nowMs: number): DeviceTime | undefined {
+  sample(pool: WorkerPool, { pods, leases }: SeenPods, nowMs: number): DeviceTime | undefined {
     const { accelerator } = pool.spec;
     if (accelerator === undefined) return pool.status?.deviceTime;
     const holders = pods.filter(holdsNode);
@@ -76,10 +76,10 @@ export class DeviceMeter {
   }
 
   /** When the next sample is due. */
-  lookAgainAtMs(): number | undefined {
+  recheckAtMs(): number | undefined {
     const meter = this.#meter;
     if (meter === undefined || meter.accounts.size === 0) return undefined;
-    return Math.min(meter.atMs + lookEveryMs, meter.shownAtMs + writeEveryMs);
+    return Math.min(meter.atMs + checkIntervalMs, meter.shownAtMs + writeEveryMs);
   }
 }
 

@@ -31,7 +31,7 @@ export class LastingIdleness {
   }
 
   /** When the pool becomes idle if nothing happens. Undefined if it has work, or is already idle. */
-  lookAgainAtMs(nowMs: number): number | undefined {
+  recheckAtMs(nowMs: number): number | undefined {
     return (this.#idleAtMs ?? 0) > nowMs ? this.#idleAtMs : undefined;
   }
 }

@@ -16,7 +16,7 @@ export class PodStarts {
   #measured: PodStart | undefined;
 
   /** Returns the start times measured so far, continuing from those in status. */
-  look(shown: PodStart | undefined, seen: SeenPods, nowMs: number): PodStart | undefined {
+  observe(shown: PodStart | undefined, seen: SeenPods, nowMs: number): PodStart | undefined {
     const { pods, reporting } = seen;
     const next = new Map<string, number | undefined>();
     this.#measured ??= shown;

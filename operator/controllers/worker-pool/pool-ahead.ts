@@ -126,7 +126,7 @@ function podsOf(all: readonly { readonly pods: number }[]): number {
 
 function withGuesses(
   verdict: ScalingVerdict,
-  { guesses, lookAgainAtMs: changesAtMs }: AheadPlan,
+  { guesses, recheckAtMs: changesAtMs }: AheadPlan,
   { pool, seen, nowMs, wanted }: AheadFacts & { readonly wanted: number },
 ): ScalingVerdict {
   const shown = new Map(pool.status?.ahead?.guesses.map(({ id, pods }) => [id, pods]));
@@ -134,10 +134,10 @@ function withGuesses(
   const listed = guesses.reduce((sum, { id, pods }) => sum + Math.min(pods, shown.get(id) ?? 0), 0);
   const replicas = Math.max(wanted + listed, Math.min(wanted + all, seen.currentReplicas));
   const soonMs = listed < all ? nowMs + listedSoonMs : Infinity;
-  const lookAgainAtMs = Math.min(verdict.lookAgainAtMs ?? Infinity, changesAtMs, soonMs);
+  const recheckAtMs = Math.min(verdict.recheckAtMs ?? Infinity, changesAtMs, soonMs);
   return {
     ...verdict,
     ...(replicas > verdict.replicas ? { replicas, reason: 'StartAhead' } : {}),
-    ...(lookAgainAtMs === Infinity ? {} : { lookAgainAtMs }),
+    ...(recheckAtMs === Infinity ? {} : { recheckAtMs }),
   };
 }

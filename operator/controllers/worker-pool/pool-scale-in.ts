@@ -15,7 +15,7 @@ import type { PoolObservation } from './pool-observation.ts';
 const restForMs = 30_000;
 const renewBelowMs = 20_000;
 /** How often a pool with cordoned pods is reconciled, to renew the cordons or repeat a command that was missed. */
-export const restLookMs = 5_000;
+export const cordonPollIntervalMs = 5_000;
 
 type Deps = Pick<ControllerDeps, 'log'>;
 

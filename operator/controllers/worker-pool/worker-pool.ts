@@ -25,7 +25,7 @@ import type { Deployment } from '../../observed/observed-objects.ts';
 import { scalingSpecOf } from './pool-demand.ts';
 import { PodAnnotator } from './pod-annotator.ts';
 import type { AheadDeps } from './pool-ahead.ts';
-import { PoolScaleIn, restLookMs } from './pool-scale-in.ts';
+import { PoolScaleIn, cordonPollIntervalMs } from './pool-scale-in.ts';
 import { observePool, type PoolObservation } from './pool-observation.ts';
 import type { PoolPass } from './pool-pass.ts';
 import { newPoolState, type PoolState } from './pool-state.ts';
@@ -89,21 +89,21 @@ export class WorkerPoolController implements Controller {
     // not wait for the first one's status.
     if (isResized(pass) && pass.problem === undefined) {
       reportResize(pool, pass, this.#deps.telemetry);
-      return { requeueAfterMs: lookAfterMs(pass) };
+      return { requeueAfterMs: delayAfterResizeMs(pass) };
     }
     const seen = { pods: this.#deps.reflectors.pods.group(key), ...defined({ leases: pass.seen.leases }) };
-    const deviceTime = state.devices.look(pool, seen, nowMs);
+    const deviceTime = state.devices.sample(pool, seen, nowMs);
     const annotateAtMs = await state.evictionAnnotations.sync(pool, pass.seen.workers, nowMs);
     const later = await state.writer.write(pool, buildPoolStatus(pool, pass, { decisions, deviceTime, nowMs }));
     return earliest([
       later?.requeueAfterMs,
       ...waitsOf(pass, nowMs),
       workShares.size > 0 ? unsortedMs : undefined,
-      untilMs(fitness.lookAgainAtMs, nowMs),
+      untilMs(fitness.recheckAtMs, nowMs),
       untilMs(annotateAtMs, nowMs),
       untilMs(state.refresh.waitsUntilMs(nowMs), nowMs),
-      untilMs(state.devices.lookAgainAtMs(), nowMs),
-      untilMs(state.idleness.lookAgainAtMs(nowMs), nowMs),
+      untilMs(state.devices.recheckAtMs(), nowMs),
+      untilMs(state.idleness.recheckAtMs(nowMs), nowMs),
     ]);
   }
 
@@ -118,7 +118,7 @@ export class WorkerPoolController implements Controller {
     const seen = { ...observed, pods: state.online.judge({ ...observed, pods }, nowMs) };
     const taskMs = this.#deps.taskTimes.meanOf(pool);
     const spec = scalingSpecOf(pool, taskMs);
-    const podStart = state.podStarts.look(pool.status?.podStart, seen, nowMs);
+    const podStart = state.podStarts.observe(pool.status?.podStart, seen, nowMs);
     const verdict = state.ahead.decide({ pool, spec, seen, startMs: usualStartMs(podStart), taskMs, nowMs });
     const refused = mixedRuntimes(pool, poolsNaming(this.#deps.reflectors, pool.metadata.namespace, pool.spec.queues));
     const wanted = refused === undefined ? startable(verdict.replicas, seen) : 0;
@@ -259,17 +259,17 @@ function isResized({ deployment, seen }: PoolPass): boolean {
  * How soon to reconcile again after a resize. A new Deployment is missing from the watch cache until the watch reports
  * it, and an earlier reconcile would only try to create it again.
  */
-function lookAfterMs({ seen }: PoolPass): number {
+function delayAfterResizeMs({ seen }: PoolPass): number {
   return seen.deployment === undefined ? unheardOfMs : 1;
 }
 
 /** The delays after which the pool must be reconciled even if nothing changes. */
 function waitsOf({ verdict, problem, hasResting }: PoolPass, nowMs: number): readonly number[] {
-  const { lookAgainAtMs } = verdict;
+  const { recheckAtMs } = verdict;
   return [
-    ...(lookAgainAtMs === undefined ? [] : [lookAgainAtMs - nowMs]),
+    ...(recheckAtMs === undefined ? [] : [recheckAtMs - nowMs]),
     ...(problem === undefined ? [] : [mendedAfterMs]),
-    ...(hasResting ? [restLookMs] : []),
+    ...(hasResting ? [cordonPollIntervalMs] : []),
   ];
 }
 

@@ -31,17 +31,17 @@ export class ForgottenRuns {
     this.#sweepsLeft.set(engine, watched);
     engine.onSwept(() => {
       watched.sweeps -= 1;
-      if (watched.sweeps <= 0) void this.#look(engine, watched);
+      if (watched.sweeps <= 0) void this.#search(engine, watched);
     });
-    void this.#look(engine, watched);
+    void this.#search(engine, watched);
   }
 
   /** Makes the next sweep search this namespace, because a Workflow was deleted there. */
-  lookAgain(namespace: string): void {
+  searchSoon(namespace: string): void {
     for (const watched of this.#sweepsLeft.values()) if (watched.ref.namespace === namespace) watched.sweeps = 0;
   }
 
-  async #look(engine: RunEngine, watched: { readonly ref: ConnectionRef; sweeps: number }): Promise<void> {
+  async #search(engine: RunEngine, watched: { readonly ref: ConnectionRef; sweeps: number }): Promise<void> {
     watched.sweeps = sweepsBetween;
     try {
       await this.#end(engine, watched.ref);

@@ -52,7 +52,7 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
         onConnectionChange(deps, enqueueOn),
         ...onUnserved(deps, enqueueLive),
         ...onObjectless(deps, changed, enqueueOn),
-        deps.objectless.onLoaded(({ namespace }) => forgotten.lookAgain(namespace)),
+        deps.objectless.onLoaded(({ namespace }) => forgotten.searchSoon(namespace)),
         onNewTemplate(deps, enqueue),
         onListed(reflectors, enqueue),
         onWorkflowChange(deps, changed, forgotten),
@@ -107,7 +107,7 @@ function onWorkflowChange(
 ): () => void {
   return reflectors.workflows.subscribe(({ key, object }) => {
     changed(key);
-    if (object === undefined) forgotten.lookAgain(nameOf(key).namespace);
+    if (object === undefined) forgotten.searchSoon(nameOf(key).namespace);
   });
 }
 

@@ -50,7 +50,7 @@ export class Upkeep {
   async #run(server: ApiServer, begun: Acquaintance): Promise<void> {
     const { config, signal } = this.#options;
     let known = begun;
-    while (await hasRested(config.lookEveryMs, signal)) {
+    while (await hasRested(config.checkIntervalMs, signal)) {
       // A failure is logged and retried. The current certificates remain valid for days.
       known = await this.#untilDone(() => this.#renew(server, known)).catch(() => known);
     }
@@ -64,7 +64,7 @@ export class Upkeep {
     }
     if (next.certificate.certificate !== known.certificate.certificate) {
       // The API server learns of the new CA within moments. Until then it accepts only the old certificate.
-      await hasRested(Math.min(5_000, this.#options.config.lookEveryMs), this.#options.signal);
+      await hasRested(Math.min(5_000, this.#options.config.checkIntervalMs), this.#options.signal);
       server.setCertificate(next.certificate);
       this.#options.log.info({}, 'the certificate of the data API was renewed');
     }

@@ -76,7 +76,7 @@ export class RunDoor {
     if (served !== undefined) return served;
     const workflow = (await this.#present({ namespace, name })) ?? (await this.#past({ namespace, name }));
     if (workflow === undefined) return undefined;
-    return this.#look(outlined(workflow), known?.identity.uid === runUidOf(workflow) ? known : undefined);
+    return this.#readRun(outlined(workflow), known?.identity.uid === runUidOf(workflow) ? known : undefined);
   }
 
   /** A promoted run leaves the CanvasRun store only after its Workflow exists, so the store is read first. */
@@ -114,7 +114,7 @@ export class RunDoor {
     };
   }
 
-  async #look(workflow: Workflow, known: RunSnapshot | undefined): Promise<Result<OpenRun, string>> {
+  async #readRun(workflow: Workflow, known: RunSnapshot | undefined): Promise<Result<OpenRun, string>> {
     const { name } = workflow.metadata;
     // The plan of a run never changes.
     const plan = known === undefined ? planIn(workflow, await this.#apart(workflow)) : ok(known.view.plan);

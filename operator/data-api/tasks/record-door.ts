@@ -42,7 +42,7 @@ export class RecordDoor {
   ): Promise<Visited> {
     return visitResults(this.#door, namespace, async (connection, home, inUseSinceMs) => {
       const kept = await this.keptOf(connection);
-      const state = await new RecordTurns(connection.results, connection.settings.resultKeyPrefix).look();
+      const state = await new RecordTurns(connection.results, connection.settings.resultKeyPrefix).peek();
       const own = await work({ ...state, namespace: home, connection: connection.ref.name, kept });
       return [...recordWarnings(state, { namespace: home, sinceMs, inUseSinceMs, nowMs: Date.now() }), ...(own ?? [])];
     });

@@ -23,7 +23,7 @@ export interface SharedCallsOptions {
 
 /** Maximum time that a new engine waits to learn which calls are in flight. One of its runs may never be resumed. */
 const learningMs = 30_000;
-const lookAgainMs = 100;
+const pollIntervalMs = 100;
 
 /**
  * The cached calls in flight, and the runs that wait for them. None of this is stored: it is derived from the slots of
@@ -42,7 +42,7 @@ export class SharedCalls {
   /** The UIDs of the runs that wait until all calls in flight are known. */
   readonly #early = new Set<string>();
   readonly #learnsUntilMs: number;
-  #stopLooking: (() => void) | undefined;
+  #stopPolling: (() => void) | undefined;
 
   constructor(options: SharedCallsOptions) {
     this.#options = options;
@@ -95,12 +95,12 @@ export class SharedCalls {
   areKnownTo({ uid }: Caller): boolean {
     if (this.#areKnown) return true;
     this.#early.add(uid);
-    this.#stopLooking ??= this.#lookLater();
+    this.#stopPolling ??= this.#schedulePoll();
     return false;
   }
 
   close(): void {
-    this.#stopLooking?.();
+    this.#stopPolling?.();
   }
 
   get #areKnown(): boolean {
@@ -108,10 +108,10 @@ export class SharedCalls {
     return (hasAllRuns() && this.#unread.size === 0) || clock.nowMs() >= this.#learnsUntilMs;
   }
 
-  #lookLater(): () => void {
-    return this.#options.clock.after(lookAgainMs, () => {
-      this.#stopLooking = this.#areKnown ? undefined : this.#lookLater();
-      if (this.#stopLooking !== undefined) return;
+  #schedulePoll(): () => void {
+    return this.#options.clock.after(pollIntervalMs, () => {
+      this.#stopPolling = this.#areKnown ? undefined : this.#schedulePoll();
+      if (this.#stopPolling !== undefined) return;
       for (const uid of this.#early) this.#options.wake(uid);
       this.#early.clear();
     });

@@ -66,12 +66,12 @@ export async function* usableEntries(
   questions: readonly Question[],
   { cache }: CachePorts,
 ): AsyncGenerator<CacheEntry | undefined, undefined> {
-  const looked = new Map<string, boolean>();
+  const checked = new Map<string, boolean>();
   for (let from = 0; from < questions.length;) {
     const part = questions.slice(from, from + keysPerTurn);
     const asked = part.map(({ key, wants }) => ({ key, maxAgeMs: wants.maxAgeMs }));
     const entries = await cache.store.find(asked, identity.uid);
-    const gone = await goneFolders(entries, looked, cache);
+    const gone = await goneFolders(entries, checked, cache);
     if (gone.size > 0) await cache.store.dropValues([...gone]);
     for (const [index, entry] of entries.entries())
       yield entry !== undefined && !gone.has(entry.folder) && part[index]?.wants.fits(entry) === true
@@ -88,16 +88,16 @@ export async function* usableEntries(
  */
 async function goneFolders(
   entries: readonly (CacheEntry | undefined)[],
-  looked: Map<string, boolean>,
+  checked: Map<string, boolean>,
   { hasValue }: CachePorts['cache'],
 ): Promise<ReadonlySet<string>> {
   const large = entries.flatMap((entry) => (entry === undefined || entry.folder === '' ? [] : [entry]));
   const folders = new Map(large.map(({ result, folder }) => [keptReferences(result)[0]?.url ?? '', folder]));
-  const urls = [...folders.keys()].filter((url) => !looked.has(url));
-  const look = async (url: string) => looked.set(url, await hasValue(url));
+  const urls = [...folders.keys()].filter((url) => !checked.has(url));
+  const check = async (url: string) => checked.set(url, await hasValue(url));
   for (const part of chunksOf(urls, valuesAtOnce)) {
-    const answers = await Promise.allSettled(part.map(look));
+    const answers = await Promise.allSettled(part.map(check));
     if (answers.some(({ status }) => status === 'rejected')) break;
   }
-  return new Set([...folders].flatMap(([url, folder]) => (looked.get(url) === false ? [folder] : [])));
+  return new Set([...folders].flatMap(([url, folder]) => (checked.get(url) === false ? [folder] : [])));
 }

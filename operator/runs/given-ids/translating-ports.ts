@@ -29,7 +29,7 @@ function translatingResults(ports: RunPorts, ids: GivenIds): ResultStore {
   };
 }
 
-interface Looking<Found> {
+interface ResultReader<Found> {
   readonly look: (ids: readonly string[]) => Promise<readonly (Found | undefined)[]>;
   readonly headOf: (found: Found) => string;
 }
@@ -41,7 +41,7 @@ interface Looking<Found> {
 function underEitherId<Found>(
   some: readonly string[],
   ids: GivenIds,
-  { look, headOf }: Looking<Found>,
+  { look, headOf }: ResultReader<Found>,
 ): Promise<readonly (Found | undefined)[]> {
   if (ids.isEmpty) return look(some);
   return look(some).then(async (own) => {

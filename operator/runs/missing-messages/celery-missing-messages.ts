@@ -20,8 +20,8 @@ const patienceMs = 5_000;
 /**
  * A message that was found is checked again after this long. The interval then doubles each time, up to the maximum.
  */
-const lookAgainMs = 5_000;
-const longestLookMs = 60_000;
+const minRecheckIntervalMs = 5_000;
+const maxRecheckIntervalMs = 60_000;
 /** A search is followed by a pause of nine times its duration, so searching takes at most a tenth of the time. */
 const restFactor = 9;
 /** A task may have begun up to this long before the operator receives its STARTED. */
@@ -141,14 +141,14 @@ export class CeleryMissingMessages {
 
   #found({ id }: Outstanding, nowMs: number, where: Pick<Sighting, 'holder' | 'waitedAtMs'>): void {
     const before = this.#sightings.get(id);
-    const waitMs = before === undefined ? lookAgainMs : Math.min(longestLookMs, before.waitMs * 2);
+    const waitMs = before === undefined ? minRecheckIntervalMs : Math.min(maxRecheckIntervalMs, before.waitMs * 2);
     this.#sightings.set(id, { againMs: nowMs + waitMs, waitMs, ...where });
   }
 
   #isStillMissing({ id }: Outstanding, nowMs: number): boolean {
     const before = this.#sightings.get(id);
     const missingSinceMs = before?.missingSinceMs ?? nowMs;
-    this.#sightings.set(id, { waitMs: lookAgainMs, ...before, againMs: 0, missingSinceMs });
+    this.#sightings.set(id, { waitMs: minRecheckIntervalMs, ...before, againMs: 0, missingSinceMs });
     return nowMs - missingSinceMs >= missingForMs;
   }
 

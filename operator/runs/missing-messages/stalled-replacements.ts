@@ -19,7 +19,7 @@ export interface Stalled {
   readonly hasFailed: boolean;
 }
 
-interface Look {
+interface PartsSnapshot {
   readonly fields: ReadonlyMap<string, string>;
   readonly sinceMs: number;
 }
@@ -27,7 +27,7 @@ interface Look {
 /** Finds the steps whose replacement has stopped making progress. */
 export class StalledReplacements {
   readonly #ports: Pick<RunPorts, 'clock' | 'results'>;
-  #looks = new Map<string, Look>();
+  #snapshots = new Map<string, PartsSnapshot>();
 
   constructor(ports: Pick<RunPorts, 'clock' | 'results'>) {
     this.#ports = ports;
@@ -37,15 +37,15 @@ export class StalledReplacements {
    * Returns the stalled replacements. Pass all steps that are currently replaced. Throws what the result store throws.
    */
   async among(replaced: readonly Outstanding[]): Promise<readonly Stalled[]> {
-    const [before, nowMs] = [this.#looks, this.#ports.clock.nowMs()];
+    const [before, nowMs] = [this.#snapshots, this.#ports.clock.nowMs()];
     const read = await this.#read(replaced);
     const stalled: Stalled[] = [];
-    this.#looks = new Map();
+    this.#snapshots = new Map();
     for (const [index, step] of replaced.entries()) {
       const [fields = new Map<string, string>(), last] = [read[index], before.get(step.id)];
-      const look = last !== undefined && areSame(last.fields, fields) ? last : { fields, sinceMs: nowMs };
-      this.#looks.set(step.id, look);
-      if (nowMs - look.sinceMs >= stalledAfterMs) stalled.push(...(await this.#stalled(step, fields)));
+      const snapshot = last !== undefined && areSame(last.fields, fields) ? last : { fields, sinceMs: nowMs };
+      this.#snapshots.set(step.id, snapshot);
+      if (nowMs - snapshot.sinceMs >= stalledAfterMs) stalled.push(...(await this.#stalled(step, fields)));
     }
     return stalled;
   }
@@ -60,8 +60,8 @@ export class StalledReplacements {
     const read = await this.#read(gone.map(({ step }) => step));
     const lost: MissingMessage[] = [];
     for (const [index, { step, awaited, hasFailed }] of gone.entries()) {
-      const [fields, look, part] = [read[index], this.#looks.get(step.id), found.get(awaited)];
-      if (fields === undefined || look === undefined || part === undefined || !areSame(look.fields, fields)) continue;
+      const [fields, snapshot, part] = [read[index], this.#snapshots.get(step.id), found.get(awaited)];
+      if (fields === undefined || snapshot === undefined || part === undefined || !areSame(snapshot.fields, fields)) continue;
       const [still] = await this.#stalled(step, fields);
       if (still?.awaited.id !== awaited.id) continue;
       lost.push({ ...part, outstanding: step, fate: hasFailed ? 'NoResult' : part.fate, partId: awaited.messageId });

@@ -131,7 +131,7 @@ export class Sweep {
 
   /** The attempts that have no result, and that no worker reports as held, now or earlier. */
   async #unexplained(batch: readonly Outstanding[]): Promise<Unaccounted> {
-    const { silent, retried } = await this.#look(batch);
+    const { silent, retried } = await this.#deliverEnded(batch);
     const unaccounted = await this.#holders.unaccounted(silent);
     // The stored state is also RETRY while the task runs again, but then its worker reports that.
     for (const each of unaccounted.silent) if (retried.has(each)) reportRetry(each);
@@ -139,7 +139,7 @@ export class Sweep {
   }
 
   /** Delivers the results of attempts that have ended, and returns the other attempts. */
-  async #look(batch: readonly Outstanding[]): Promise<Unended> {
+  async #deliverEnded(batch: readonly Outstanding[]): Promise<Unended> {
     const glances = await this.#ports.results.glance(batch.map(({ id }) => id));
     const ready: Ready[] = [];
     const silent: Outstanding[] = [];

@@ -6,7 +6,7 @@ import type { Bid, Part } from './bid.ts';
 import { WindowQueue } from './window-queue.ts';
 
 /** While attempts are held back, capacity is rechecked at this interval, because workers come and go without notice. */
-const lookAgainMs = 100;
+const recheckIntervalMs = 100;
 /** How long permits stay reserved for a run that was notified of them. */
 const keptForMs = 250;
 
@@ -48,7 +48,7 @@ export class Window {
   readonly #untold = new Set<Bid>();
   #keyedFacts: ReadonlyMap<string, KeyedQueueLoad> = new Map();
   #isTelling = false;
-  #stopLooking: (() => void) | undefined;
+  #cancelRecheck: (() => void) | undefined;
   #isClosed = false;
 
   constructor(options: WindowOptions) {
@@ -167,7 +167,7 @@ export class Window {
 
   close(): void {
     this.#isClosed = true;
-    this.#stopLooking?.();
+    this.#cancelRecheck?.();
     this.#untold.clear();
   }
 
@@ -185,7 +185,7 @@ export class Window {
 
   #deal(name: string, queue: WindowQueue): void {
     for (const bid of queue.deal(this.#now(name))) this.#untold.add(bid);
-    if (queue.isWatched) this.#lookLater();
+    if (queue.isWatched) this.#scheduleRecheck();
     if (this.#untold.size > 0) this.#dealSoon();
   }
 
@@ -205,10 +205,10 @@ export class Window {
     });
   }
 
-  #lookLater(): void {
-    if (this.#stopLooking !== undefined || this.#isClosed) return;
-    this.#stopLooking = this.#options.clock.after(lookAgainMs, () => {
-      this.#stopLooking = undefined;
+  #scheduleRecheck(): void {
+    if (this.#cancelRecheck !== undefined || this.#isClosed) return;
+    this.#cancelRecheck = this.#options.clock.after(recheckIntervalMs, () => {
+      this.#cancelRecheck = undefined;
       const beforeMs = this.#options.clock.nowMs() - keptForMs;
       for (const [name, queue] of this.#queues) {
         queue.takeBack(beforeMs, this.#untold);

@@ -7,7 +7,7 @@ function looksAt(endedSoFar: readonly (number | undefined)[]): readonly (number 
   return endedSoFar.map((ended, at) => {
     const leases =
       ended === undefined ? [] : [{ podUid: 'u', slots: 1, busy: 0, done: { ended, workedMs: 0, running: 0 } }];
-    return mute.look(leases, at * 10_000);
+    return mute.check(leases, at * 10_000);
   });
 }
 

@@ -6,8 +6,8 @@ const withTasks = (inFlight: number) => ({ currentReplicas: 1, demand: { waiting
 test('a moment without work does not make a pool idle, but ten seconds do', () => {
   const idleness = new LastingIdleness();
   const looks = [1, 0, 1, 0, 0].map((tasks, at) => idleness.isWorking(withTasks(tasks), at * 6_000));
-  expect([looks, idleness.lookAgainAtMs(24_000)]).toEqual([[true, true, true, true, true], 28_000]);
-  expect([idleness.isWorking(withTasks(0), 28_000), idleness.lookAgainAtMs(28_000)]).toEqual([false, undefined]);
+  expect([looks, idleness.recheckAtMs(24_000)]).toEqual([[true, true, true, true, true], 28_000]);
+  expect([idleness.isWorking(withTasks(0), 28_000), idleness.recheckAtMs(28_000)]).toEqual([false, undefined]);
 });
 
 test('a pool works if its tasks are too short for any look, or if its queues cannot be read', () => {

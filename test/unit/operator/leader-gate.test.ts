@@ -132,11 +132,11 @@ async function standBy() {
   const standby = leaseOf('standby_1');
   await standby.tryAcquire();
   /** For how long the holder kept its place while nobody renewed it. */
-  const heldMs = async (lookEveryMs: number, mostMs: number): Promise<number> => {
+  const heldMs = async (checkIntervalMs: number, mostMs: number): Promise<number> => {
     const sinceMs = clock.nowMs();
     while (clock.nowMs() - sinceMs < mostMs) {
       const asking = standby.tryAcquire();
-      await clock.turn(lookEveryMs);
+      await clock.turn(checkIntervalMs);
       if (await asking) break;
     }
     return clock.nowMs() - sinceMs;

@@ -43,7 +43,7 @@ function live(seconds: number, at: (second: number) => Second, more: object = {}
   const telemetry = { ...noTelemetry, guessEnded: (_pool: unknown, outcome: GuessOutcome) => outcomes.push(outcome) };
   let [now, replicas, podSeconds]: [Second, number, number] = [{}, 0, 0];
   let shown: AheadStatus | undefined;
-  let lookAgainAtMs: number | undefined;
+  let recheckAtMs: number | undefined;
   const forecasts = { of: () => ({ expected: now.expected ?? [], ending: now.ending ?? [] }) };
   const heldPods = { note: () => undefined };
   let scaling = new ScalingMemory();
@@ -56,11 +56,11 @@ function live(seconds: number, at: (second: number) => Second, more: object = {}
     const verdict = ahead.decide({ ...facts, nowMs: second * 1_000 });
     scaling.recordApplied(verdict, verdict.replicas);
     if (verdict.replicas !== replicas) sizes.push(`${second}: ${verdict.replicas}`);
-    ({ replicas, lookAgainAtMs } = verdict);
+    ({ replicas, recheckAtMs } = verdict);
     podSeconds += replicas;
     if (now.isUnwritten !== true) shown = ahead.status;
   }
-  return { sizes, outcomes, podSeconds, shown, lookAgainAtMs };
+  return { sizes, outcomes, podSeconds, shown, recheckAtMs };
 }
 
 function seenIn({ tasks = 0, taken = 0, room, isNew }: Second, currentReplicas: number): PoolObservation {
@@ -98,7 +98,7 @@ describe('a right guess', () => {
   });
 
   test('is looked at every second while its work is about to come, since a short task does not wake the pool', () => {
-    const until = (seconds: number) => live(seconds, (second) => (second < 90 ? pipeline(second) : {})).lookAgainAtMs;
+    const until = (seconds: number) => live(seconds, (second) => (second < 90 ? pipeline(second) : {})).recheckAtMs;
     expect([until(50), until(92)]).toEqual([90_000, 92_000]);
   });
 
@@ -177,7 +177,7 @@ describe('the start of pods', () => {
     ['nor while the broker cannot be read', [none, starting, { pods: [pod(true)] }, online], []],
   ])('%s', (_what, looks, measured) => {
     const starts = new PodStarts();
-    const shown = looks.map((seen, at) => starts.look(before, seen as PoolObservation, at * 30_000));
+    const shown = looks.map((seen, at) => starts.observe(before, seen as PoolObservation, at * 30_000));
     expect(shown.at(-1)).toEqual({ usual: '50s', latest: [...measured, '50s', '40s'] });
   });
 });

@@ -25,7 +25,7 @@ describe('a pool', () => {
     {
       why: 'whose pods are starting may be expected to run',
       facts: { pods: [aPod({ isReady: false })] },
-      want: { state: 'Unknown', lookAgainAtMs: nowMs + 29_000 },
+      want: { state: 'Unknown', recheckAtMs: nowMs + 29_000 },
     },
     {
       why: 'is stuck when its image cannot be pulled',
@@ -40,7 +40,7 @@ describe('a pool', () => {
     {
       why: 'may get a node within a minute',
       facts: { pods: [aPod({ ...homeless, createdAtMs: nowMs - 59_500, unscheduledSinceMs: nowMs - 59_000 })] },
-      want: { state: 'Unknown', lookAgainAtMs: nowMs + 1_000 },
+      want: { state: 'Unknown', recheckAtMs: nowMs + 1_000 },
     },
     {
       why: 'is stuck when no node has taken its pods for a minute',
@@ -60,7 +60,7 @@ describe('a pool', () => {
       want: {
         state: 'Stuck',
         stuck: { isStarting: true, message: expect.stringContaining('kubectl describe pod -n ml p') as string },
-        lookAgainAtMs: nowMs + 570_000,
+        recheckAtMs: nowMs + 570_000,
       },
     },
     {
@@ -84,7 +84,7 @@ describe('a pool', () => {
     {
       why: 'may start its worker again, however old the pod is',
       facts: { pods: [aPod({ isReady: false, restarts: 1, createdAtMs: 0, unreadySinceMs: nowMs - 2_000 })] },
-      want: { state: 'Unknown', lookAgainAtMs: nowMs + 28_000 },
+      want: { state: 'Unknown', recheckAtMs: nowMs + 28_000 },
     },
     {
       why: 'is stuck when that takes half a minute',
@@ -94,7 +94,7 @@ describe('a pool', () => {
     {
       why: 'is not believed while a worker runs that ended again and again',
       facts: { pods: [aPod({ restarts: 3, readySinceMs: nowMs - 29_000 })] },
-      want: { state: 'Stuck', stuck: { reason: 'ContainerCrashing', running: 0 }, lookAgainAtMs: nowMs + 1_000 },
+      want: { state: 'Stuck', stuck: { reason: 'ContainerCrashing', running: 0 }, recheckAtMs: nowMs + 1_000 },
     },
     {
       why: 'is believed when that worker has run for half a minute',

@@ -48,7 +48,7 @@ test.for([
   [{ idleTimeoutMs: 60_000 }, 65_000],
 ] as const)('with %o the last pod stays after a task that came and went between two passes', ([more, untilMs]) => {
   const [memory, after] = [idlePool(), { ...seen(1, 0), lastTaskAtMs: 5_000 }];
-  expect(memory.decide({ ...spec, ...more }, after, 10_000)).toMatchObject({ replicas: 1, lookAgainAtMs: 15_000 });
+  expect(memory.decide({ ...spec, ...more }, after, 10_000)).toMatchObject({ replicas: 1, recheckAtMs: 15_000 });
   expect(memory.decide({ ...spec, ...more }, after, untilMs - 1).replicas).toBe(1);
   expect(memory.decide({ ...spec, ...more }, after, untilMs).replicas).toBe(0);
 });

@@ -70,7 +70,7 @@ describe('the number of pods', () => {
     {
       why: 'goes down only after the delay when the past is not known',
       seen: { demand: demand(0), replicas: 4 },
-      want: { replicas: 4, reason: 'ScaleDownDelay', lookAgainAtMs: now + 60_000 },
+      want: { replicas: 4, reason: 'ScaleDownDelay', recheckAtMs: now + 60_000 },
     },
   ])('$why', ({ seen, want }) => {
     expect(decide(spec, seen, undefined, now)).toMatchObject(want);
@@ -82,7 +82,7 @@ describe('the number of pods', () => {
     const soon = decide(slow, { demand: demand(0), replicas: 3, asked: 3 }, busy.history, now + 1_000);
     expect([busy.replicas, soon.replicas, soon.reason]).toEqual([3, 3, 'ScaleDownDelay']);
     const later = decide(slow, { demand: demand(0), replicas: 3, asked: 3 }, soon.history, now + 70_000);
-    expect(later).toMatchObject({ replicas: 1, reason: 'IdleTimeout', lookAgainAtMs: now + 601_000 });
+    expect(later).toMatchObject({ replicas: 1, reason: 'IdleTimeout', recheckAtMs: now + 601_000 });
     const atEnd = decide(slow, { demand: demand(0), replicas: 1, asked: 1 }, later.history, now + 602_000);
     expect(atEnd).toMatchObject({ replicas: 0, reason: 'NoDemand' });
   });
@@ -91,7 +91,7 @@ describe('the number of pods', () => {
     {
       why: 'stays while a lull is shorter than the delay',
       untilMs: now - 59_999,
-      want: { replicas: 4, reason: 'ScaleDownDelay', lookAgainAtMs: now + 1 },
+      want: { replicas: 4, reason: 'ScaleDownDelay', recheckAtMs: now + 1 },
     },
     {
       why: 'goes down once a lull was as long as the delay',
@@ -123,7 +123,7 @@ describe('the number of pods', () => {
   test('outlasts its work by a second though the spec asks for no delay', () => {
     const hasty = { ...spec, scaleDownDelayMs: 0 };
     const idle = { demand: demand(0), replicas: 4 };
-    expect(decide(hasty, idle, wantedUntil(4, now - 999), now)).toMatchObject({ replicas: 4, lookAgainAtMs: now + 1 });
+    expect(decide(hasty, idle, wantedUntil(4, now - 999), now)).toMatchObject({ replicas: 4, recheckAtMs: now + 1 });
     expect(decide(hasty, idle, wantedUntil(4, now - 1_000), now)).toMatchObject({ replicas: 0 });
   });
 

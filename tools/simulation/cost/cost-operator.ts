@@ -26,7 +26,7 @@ export interface CostOperatorOptions {
   readonly failed: (error: unknown) => void;
 }
 
-const lookEveryMs = 1_000;
+const checkIntervalMs = 1_000;
 const ref = { namespace, name: connectionName };
 
 /** The part of an operator process that folds the record of attempts, books costs and writes them to statuses. */
@@ -97,14 +97,14 @@ export class CostOperator {
       this.#readLeases();
       for (const [pool, run] of this.#options.holds())
         costs.heldPods.setHolds(`${namespace}/${pool}`, run === '' ? [] : [{ run, step: 2, task: 'train' }]);
-      clock.after(lookEveryMs, poll);
+      clock.after(checkIntervalMs, poll);
     };
     poll();
     this.watchesSinceMs = timeline.nowMs;
     for (;;) {
       this.lookedAtMs = timeline.nowMs;
-      if (!(await folder.look([connection])))
-        await new Promise<void>((resolve) => void clock.after(lookEveryMs, resolve));
+      if (!(await folder.poll([connection])))
+        await new Promise<void>((resolve) => void clock.after(checkIntervalMs, resolve));
     }
   }
 

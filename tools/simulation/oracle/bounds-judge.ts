@@ -7,7 +7,7 @@ import type { Surroundings } from '../surroundings.ts';
 import { stageOf } from './ended-run.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
-const lookEveryMs = 5_000;
+const checkIntervalMs = 5_000;
 /** A client gives a call up, the call is made again, and both perhaps twice. */
 const heardMs = 25_000;
 /** What was asked to stop is let go. */
@@ -31,7 +31,7 @@ export class BoundsJudge {
 
   /** To the end of the world. */
   begin(): void {
-    this.#world.timeline.timer(lookEveryMs, this.#actor, 'judge looks', () => {
+    this.#world.timeline.timer(checkIntervalMs, this.#actor, 'judge looks', () => {
       this.#look();
       this.begin();
     });

@@ -7,7 +7,7 @@ export interface UnreadOptions {
   readonly shown: () => string;
 }
 
-const lookEveryMs = 5_000;
+const checkIntervalMs = 5_000;
 /** A poll, an answer that never comes, and a status that waits its turn. */
 const unreadMs = 20_000;
 
@@ -29,7 +29,7 @@ export class UnreadJudge {
 
   /** Has a look now and then, to the end of the world. */
   begin(): void {
-    this.#world.timeline.timer(lookEveryMs, this.#actor, 'judge looks', () => {
+    this.#world.timeline.timer(checkIntervalMs, this.#actor, 'judge looks', () => {
       this.#look();
       this.begin();
     });

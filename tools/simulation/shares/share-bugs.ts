@@ -39,7 +39,7 @@ function neverSpreading(): () => void {
 function freeing(): () => void {
   const release = Reflect.get(SharedLease.prototype, 'release');
   SharedLease.prototype.release = async function () {
-    await this.look();
+    await this.refresh();
     await this.change(noShares);
   };
   return () => (SharedLease.prototype.release = release);

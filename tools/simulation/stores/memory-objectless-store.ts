@@ -74,7 +74,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     return Promise.resolve({ refused });
   }
 
-  look(): ReturnType<ObjectlessStore['look']> {
+  poll(): ReturnType<ObjectlessStore['poll']> {
     const { revision, asked, entries, records } = this.data;
     const finished = [...records.entries.values()].flatMap(({ record: { name, isOwed }, finished: end }) =>
       end === undefined ? [] : [{ name, isOwed, atMs: end.atMs }],

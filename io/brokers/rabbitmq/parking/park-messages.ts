@@ -84,7 +84,7 @@ export class ParkMessages {
   }
 
   /** Reads the state of the queue without parking anything. */
-  look(presence: Presence): Promise<ParkingState> {
+  checkQueue(presence: Presence): Promise<ParkingState> {
     return this.#ask([], presence);
   }
 
@@ -92,7 +92,7 @@ export class ParkMessages {
   async parkAll(tap: Tap, presence: Presence): Promise<ParkingState> {
     let state: ParkingState | undefined;
     for (const part of partsOf(this.#inHand)) state = await this.#park(tap, part, presence);
-    return state ?? this.look(presence);
+    return state ?? this.checkQueue(presence);
   }
 
   acknowledge(tap: Tap): void {

@@ -85,7 +85,7 @@ export class QueueParker {
         this.isFailing = true;
         if (isForbidden(error)) restMs = FORBIDDEN_MS;
       });
-      await this.#messages.look({ aloneMs: 0 }).catch(() => undefined);
+      await this.#messages.checkQueue({ aloneMs: 0 }).catch(() => undefined);
       await rest(processTimers, restMs, this.#end.signal).catch(() => undefined);
     }
     this.hasEnded = true;
@@ -116,7 +116,7 @@ export class QueueParker {
 
   async #parkWhile(tap: QueueTap, isOpen: () => boolean): Promise<void> {
     const isHoldingTooLong = (): boolean => processTimers.nowMs() - this.#messages.oldestSinceMs > HOLD_MS;
-    let state = await this.#messages.look(this.#presence);
+    let state = await this.#messages.checkQueue(this.#presence);
     if (this.#heeds(state) && !this.isFailing) await this.#awaitOthers();
     while (this.#goesOn && isOpen() && !isHoldingTooLong() && this.#heeds(state)) state = await this.#step(tap, state);
   }

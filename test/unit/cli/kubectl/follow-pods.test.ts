@@ -31,7 +31,7 @@ test('a log that has ended is not read from its beginning again and again', asyn
   };
   const follower = new PodFollower({ client } as unknown as Cluster, scope, ({ entry }) => heard.push(entry.message));
   for (let look = 0; look < 3; look += 1) {
-    await follower.look();
+    await follower.poll();
     await follower.closed();
   }
   expect(asked).toEqual([at(0), at(4), at(4)]);
