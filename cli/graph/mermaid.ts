@@ -38,11 +38,11 @@ class Drawing {
       case 'task':
         return this.#single(titleOf(element), ['[', ']']);
       case 'chain':
-        return this.#inTurn(members.map((member) => () => this.draw(member)));
+        return this.#sequence(members.map((member) => () => this.draw(member)));
       case 'group':
         return this.#sideBySide(members);
       case 'chord':
-        return this.#inTurn([
+        return this.#sequence([
           () => this.#sideBySide(members.filter(({ role }) => role === 'header')),
           ...members.filter(({ role }) => role === 'body').map((body) => () => this.draw(body)),
         ]);
@@ -56,12 +56,12 @@ class Drawing {
     if (members.length === 0) return this.#single(title, ['[[', ']]']);
     const id = this.#nextId();
     this.lines.push(`  subgraph ${id}["${escaped(title)}"]`);
-    const ends = this.#inTurn(members.map((member) => () => this.draw(member)));
+    const ends = this.#sequence(members.map((member) => () => this.draw(member)));
     this.lines.push('  end');
     return ends;
   }
 
-  #inTurn(steps: readonly (() => Ends)[]): Ends {
+  #sequence(steps: readonly (() => Ends)[]): Ends {
     const [first, ...rest] = steps;
     if (first === undefined) return this.#single('nothing', ['((', '))']);
     const begun = first();

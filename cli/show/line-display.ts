@@ -57,7 +57,7 @@ export class LineDisplay implements RunDisplay {
     const { states } = this.#options.see();
     for (const element of this.#elements) {
       const shown = states.get(element.path);
-      if (shown === undefined || untold.has(shown.state) || isNoHandlersTurn(element, shown)) continue;
+      if (shown === undefined || untold.has(shown.state) || isUntriggeredHandler(element, shown)) continue;
       const word = [shown.state, shown.attempt, shown.progress].join(' ');
       if (this.#lastPrinted.get(element.path) === word) continue;
       this.#lastPrinted.set(element.path, word);
@@ -106,6 +106,6 @@ function shownElements(element: GraphElement): readonly GraphElement[] {
 }
 
 /** Whether this is a callback or errback that was never triggered. Printing it as skipped would be misleading. */
-function isNoHandlersTurn({ path }: GraphElement, { state }: ShownState): boolean {
+function isUntriggeredHandler({ path }: GraphElement, { state }: ShownState): boolean {
   return state === 'Skipped' && /\.link(?:Error)?\[/.test(path);
 }

@@ -5,10 +5,10 @@ import type { LocalRun } from '../local/local-run.ts';
 import { msOf } from './test-scope.ts';
 import type { RecordingRunner } from './recording-runner.ts';
 import type { TestClock, TestedCall, TestedFailure, TestedHandler, TestedRun } from './tested-run.ts';
-import { turnOfLoop, type VirtualClock } from './virtual-clock.ts';
+import { yieldToEventLoop, type VirtualClock } from './virtual-clock.ts';
 
 /** The run counts as idle after this many event loop iterations without activity. */
-const quietTurns = 8;
+const idleIterations = 8;
 /** The maximum virtual time for which `finish` waits. A run that needs longer is assumed never to end. */
 const longestMs = 366 * 24 * 3_600_000;
 
@@ -119,9 +119,9 @@ export class EngineRun implements TestedRun {
   /** Waits until nothing more can happen without advancing the clock. */
   async settle(): Promise<void> {
     let seen = -1;
-    for (let quiet = 0; quiet < quietTurns; quiet += 1) {
+    for (let quiet = 0; quiet < idleIterations; quiet += 1) {
       await this.#runner.rest();
-      await turnOfLoop();
+      await yieldToEventLoop();
       const { events } = this.#clock;
       if (events !== seen || !this.#runner.isResting) quiet = 0;
       seen = events;

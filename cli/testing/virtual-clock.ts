@@ -58,6 +58,6 @@ export class VirtualClock implements Clock {
 }
 
 /** Resolves after one iteration of the real event loop. */
-export function turnOfLoop(): Promise<void> {
+export function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => realSoon(resolve));
 }

@@ -8,7 +8,7 @@ export const sparePermits = 8;
  * Decides which waiting item starts next. Items of one namespace start in order. A namespace with nothing running may
  * use a spare permit, so it never waits for the slow work of another.
  */
-export class NamespaceTurns<T> {
+export class NamespaceFairQueue<T> {
   readonly #permits: number;
   readonly #mostOfOne: number;
   /** Waiting items by namespace, in round-robin order. No set is empty. */

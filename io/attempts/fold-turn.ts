@@ -5,9 +5,9 @@ import type { EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import { decodeBatch, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import type { CostSurroundings, FoldedCost } from '../cost/fold-cost.ts';
 import { foldNamespace, type FoldedNamespace } from './fold-namespace.ts';
-import type { RecordTurns, Turn, Write } from './record-turns.ts';
+import type { AttemptEventReader, EventChunk, Write } from './record-turns.ts';
 
-export interface TurnSurroundings {
+export interface AggregationPassContext {
   /** Returns undefined if the batch's namespace is unknown, or may not use this event list. */
   readonly namespaceOf: (batch: AttemptEventBatch) => string | undefined;
   readonly open: (namespace: string) => Promise<FoldedNamespace>;
@@ -22,7 +22,7 @@ export interface TurnSurroundings {
   readonly maxAgeMs?: number | undefined;
 }
 
-export interface FoldedTurn {
+export interface AggregationPassResult {
   readonly hasMore: boolean;
   /** The attempts that this pass counted, by namespace and task name. Empty if another reader committed them first. */
   readonly ended: ReadonlyMap<string, ReadonlyMap<string, readonly EndedAttempt[]>>;
@@ -32,26 +32,26 @@ export interface FoldedTurn {
 }
 
 /** Aggregates the oldest event batches into the statistics of their namespaces, all or nothing. */
-export async function foldTurn(turns: RecordTurns, surroundings: TurnSurroundings): Promise<FoldedTurn> {
+export async function runAggregationPass(reader: AttemptEventReader, surroundings: AggregationPassContext): Promise<AggregationPassResult> {
   const { namespaceOf, nowMs, maxAgeMs } = surroundings;
-  const turn = await turns.take();
-  const { hasMore } = turn;
-  const batches = turn.batches.map(decodeBatch);
+  const chunk = await reader.take();
+  const { hasMore } = chunk;
+  const batches = chunk.batches.map(decodeBatch);
   const byNamespace = Map.groupBy(batches, (batch) => batch && namespaceOf(batch));
-  const notYet = hasMore || turn.isRepeated ? { swept: [], idle: new Map() } : {};
+  const notYet = hasMore || chunk.isRepeated ? { swept: [], idle: new Map() } : {};
   const { writes, ended, costs } = await foldNamespaces(byNamespace, { ...surroundings, ...notYet });
   const span = spanOf(batches, nowMs);
-  const gaps = gapsOf(turn, byNamespace, span, surroundings.noticed);
-  const { sinceMs, gaps: known } = turn.progress ?? { sinceMs: span.firstMs, gaps: [] };
+  const gaps = gapsOf(chunk, byNamespace, span, surroundings.noticed);
+  const { sinceMs, gaps: known } = chunk.progress ?? { sinceMs: span.firstMs, gaps: [] };
   const progress = { sinceMs, readUntilMs: span.lastMs, gaps: withGaps(known, gaps, nowMs), maxAgeMs };
-  const isOwn = await turns.finish(turn, progress, writes);
+  const isOwn = await reader.finish(chunk, progress, writes);
   return isOwn ? { hasMore, ended, costs, gaps } : { hasMore, ended: new Map(), costs: new Map(), gaps: [] };
 }
 
 async function foldNamespaces(
   byNamespace: ReadonlyMap<string | undefined, readonly (AttemptEventBatch | undefined)[]>,
-  { open, swept = [], idle = new Map(), nowMs, maxAgeMs = Infinity }: TurnSurroundings,
-): Promise<Pick<FoldedTurn, 'ended' | 'costs'> & { readonly writes: readonly Write[] }> {
+  { open, swept = [], idle = new Map(), nowMs, maxAgeMs = Infinity }: AggregationPassContext,
+): Promise<Pick<AggregationPassResult, 'ended' | 'costs'> & { readonly writes: readonly Write[] }> {
   const ended = new Map<string, ReadonlyMap<string, readonly EndedAttempt[]>>();
   const costs = new Map<string, FoldedCost>();
   let writes: readonly Write[] = [];
@@ -81,7 +81,7 @@ function spanOf(batches: readonly (AttemptEventBatch | undefined)[], nowMs: numb
 }
 
 function gapsOf(
-  { isWhole, progress }: Turn,
+  { isWhole, progress }: EventChunk,
   byNamespace: ReadonlyMap<string | undefined, readonly (AttemptEventBatch | undefined)[]>,
   { firstMs, lastMs }: Span,
   noticed: readonly RecordGap[] = [],

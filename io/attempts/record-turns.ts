@@ -16,7 +16,7 @@ import { recordBytesKey, recordKey } from './attempt-record.ts';
  */
 const seal = '[]';
 /** Size of a chunk. Aggregating it keeps the operator busy for a few milliseconds. */
-const turnBytes = 256 * 1024;
+const chunkBytes = 256 * 1024;
 /** The memory that Redis needs for a sorted set entry in addition to its text. */
 const entryBytes = 100;
 
@@ -29,7 +29,7 @@ local record, bytesKey, taken, reader = unpack(KEYS)
 if redis.call('HEXISTS', reader, 'token') == 0 then
   redis.call('HSET', reader, 'token', ARGV[1])
   local isSealed, bytes = false, 0
-  while bytes < ${turnBytes} do
+  while bytes < ${chunkBytes} do
     local batch = redis.call('RPOP', record)
     if not batch then break end
     bytes = bytes + #batch
@@ -91,7 +91,7 @@ export function ringWrite(
   return ['RING', key, sizes, name, ringBytes[name], oldestMs, ...added];
 }
 
-export interface Turn {
+export interface EventChunk {
   readonly token: string;
   /** Oldest first. */
   readonly batches: readonly string[];
@@ -110,7 +110,7 @@ type Texts = readonly (string | null)[];
  * Reads the attempt event list chunk by chunk. An unfinished chunk is delivered again to the next reader. If two
  * readers have the same chunk, only the first can finish it.
  */
-export class RecordTurns {
+export class AttemptEventReader {
   readonly #client: Redis;
   readonly #newToken: () => string;
   readonly #keys: readonly [record: string, bytes: string, taken: string, reader: string];
@@ -133,7 +133,7 @@ export class RecordTurns {
     return (await this.#client.exists(this.#keys[3])) === 1;
   }
 
-  async take(): Promise<Turn> {
+  async take(): Promise<EventChunk> {
     const own = this.#newToken();
     const answer = (await take.run(this.#client, this.#keys, [own])) as readonly [Texts, readonly string[]];
     const [[token, sealed, left, progress], batches] = answer;
@@ -142,7 +142,7 @@ export class RecordTurns {
   }
 
   /** Commits the chunk with its writes. Resolves to false, and writes nothing, if another reader was first. */
-  async finish({ token }: Turn, progress: RecordProgress, writes: readonly Write[]): Promise<boolean> {
+  async finish({ token }: EventChunk, progress: RecordProgress, writes: readonly Write[]): Promise<boolean> {
     const words = writes.flatMap((write) => [write.length, ...write]);
     return (await finish.run(this.#client, this.#keys.slice(2), [token, JSON.stringify(progress), ...words])) === 1;
   }

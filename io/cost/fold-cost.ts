@@ -40,7 +40,7 @@ const leastRuns = 1_000;
 export async function foldCost(
   around: CostSurroundings,
   works: ReadonlyMap<string, PodWork>,
-  { nowMs, maxAgeMs, writes }: Omit<Turn, 'charges'>,
+  { nowMs, maxAgeMs, writes }: Omit<PassState, 'charges'>,
 ): Promise<FoldedCost> {
   const charges = new Charges();
   const accounts = await bookPods({ ...around, charges, nowMs }, works);
@@ -51,8 +51,8 @@ export async function foldCost(
     else kept.push(pod, JSON.stringify(account));
   }
   writes.push(...inParts('HSET', key, kept), ...inParts('HDEL', key, dropped), ['PEXPIRE', key, keptLimits.ageMs]);
-  const turn = { charges, nowMs, maxAgeMs, writes };
-  const [runs] = await Promise.all([addToRuns(around, turn), addToPools(around, turn)]);
+  const pass = { charges, nowMs, maxAgeMs, writes };
+  const [runs] = await Promise.all([addToRuns(around, pass), addToPools(around, pass)]);
   return { charges, runs, accounts, idle: around.idle };
 }
 
@@ -74,15 +74,15 @@ async function bookPods(
   return changed;
 }
 
-interface Turn {
+interface PassState {
   readonly charges: Charges;
   readonly nowMs: number;
   readonly maxAgeMs: number;
   readonly writes: Write[];
 }
 
-async function addToRuns(around: CostSurroundings, turn: Turn): Promise<Map<string, RunCost>> {
-  const { charges, nowMs, maxAgeMs, writes } = turn;
+async function addToRuns(around: CostSurroundings, pass: PassState): Promise<Map<string, RunCost>> {
+  const { charges, nowMs, maxAgeMs, writes } = pass;
   const { kept, history, rememberedOf, isLive } = around;
   const runs = new Map<string, RunCost>();
   if (charges.runs.size === 0) return runs;
@@ -111,7 +111,7 @@ async function addToRuns(around: CostSurroundings, turn: Turn): Promise<Map<stri
   return runs;
 }
 
-async function addToPools({ kept }: CostSurroundings, { charges, nowMs, writes }: Turn): Promise<void> {
+async function addToPools({ kept }: CostSurroundings, { charges, nowMs, writes }: PassState): Promise<void> {
   if (charges.pools.size === 0) return;
   const day = dayOf(nowMs);
   const before = await kept.pools(day, [...charges.pools.keys()]);

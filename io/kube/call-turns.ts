@@ -1,6 +1,6 @@
 // Limits how many calls `KubeClient` makes to the Kubernetes API concurrently. Waiting calls are served round-robin by
 // namespace, so a busy namespace cannot starve the others.
-import { NamespaceTurns } from '#core/base/namespace-turns.ts';
+import { NamespaceFairQueue } from '#core/base/namespace-turns.ts';
 
 /**
  * Concurrent calls per namespace, enough for several hundred writes a second. More would only queue up in a busy API
@@ -8,29 +8,29 @@ import { NamespaceTurns } from '#core/base/namespace-turns.ts';
  */
 export const callsOfOneNamespace = 8;
 
-export class CallTurns {
-  readonly #turns: NamespaceTurns<() => void>;
+export class CallLimiter {
+  readonly #queue: NamespaceFairQueue<() => void>;
 
   constructor(concurrency: number) {
-    this.#turns = new NamespaceTurns(concurrency, callsOfOneNamespace);
+    this.#queue = new NamespaceFairQueue(concurrency, callsOfOneNamespace);
   }
 
   /** Makes the call once it gets a permit. Paths without a namespace count as one namespace. */
   async run<T>(path: string, call: () => Promise<T>): Promise<T> {
     const namespace = /\/namespaces\/([^/?]+)/.exec(path)?.[1] ?? '';
     await new Promise<void>((resolve) => {
-      this.#turns.add(namespace, resolve);
+      this.#queue.add(namespace, resolve);
       this.#beginNext();
     });
     try {
       return await call();
     } finally {
-      this.#turns.end(namespace);
+      this.#queue.end(namespace);
       this.#beginNext();
     }
   }
 
   #beginNext(): void {
-    for (let begin = this.#turns.begin(); begin !== undefined; begin = this.#turns.begin()) begin();
+    for (let begin = this.#queue.begin(); begin !== undefined; begin = this.#queue.begin()) begin();
   }
 }

@@ -5,7 +5,7 @@ import { type Dispatcher, request as send } from 'undici';
 import { errorText } from '#core/base/error-text.ts';
 import { warningsIn } from '#core/base/http-warnings.ts';
 import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
-import { CallTurns } from './call-turns.ts';
+import { CallLimiter } from './call-turns.ts';
 import type { Credentials, CredentialSource, Route } from './credentials.ts';
 import { errorOfAnswer, isKubeError, KubeError } from './kube-error.ts';
 import { KubeconfigError } from './kubeconfig/kubeconfig-error.ts';
@@ -33,7 +33,7 @@ export class KubeClient {
   readonly #credentials: CredentialSource;
   readonly #telemetry: Telemetry;
   readonly #warn: (text: string) => void;
-  readonly #turns = new CallTurns(sharedCalls);
+  readonly #limiter = new CallLimiter(sharedCalls);
   #lanes: Lanes | undefined;
   #isClosed = false;
 
@@ -51,7 +51,7 @@ export class KubeClient {
   /** Makes one call and resolves to the body of the response. After a 401 it tries once more with new credentials. */
   async call(request: KubeRequest): Promise<string> {
     const once = (): Promise<string> =>
-      request.lane === 'lease' ? this.#callOnce(request) : this.#turns.run(request.path, () => this.#callOnce(request));
+      request.lane === 'lease' ? this.#callOnce(request) : this.#limiter.run(request.path, () => this.#callOnce(request));
     try {
       return await once();
     } catch (error) {

@@ -6,9 +6,9 @@ import type { FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
 import type { RecordGap } from '#core/attempts/fold/record-gaps.ts';
 import { podOf, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import type { FoldedNamespace } from '#io/attempts/fold-namespace.ts';
-import { foldTurn, type TurnSurroundings } from '#io/attempts/fold-turn.ts';
+import { runAggregationPass, type AggregationPassContext } from '#io/attempts/fold-turn.ts';
 import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
-import { RecordTurns } from '#io/attempts/record-turns.ts';
+import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import { CostFolder, costScopesOf, type CostFolderDeps } from '../cost/cost-folder.ts';
 import { readNamespaceUid } from '../observed/namespace-uids.ts';
@@ -24,7 +24,7 @@ export interface FolderOptions extends CostFolderDeps {
   readonly recordsMaxAgeMs?: number;
 }
 
-type Sweep = Required<Pick<TurnSurroundings, 'swept' | 'noticed'>>;
+type Sweep = Required<Pick<AggregationPassContext, 'swept' | 'noticed'>>;
 
 /** Interval at which workers that have written no events are checked. */
 const sweepEveryMs = 5_000;
@@ -33,7 +33,7 @@ const sweepEveryMs = 5_000;
 export class AttemptFolder {
   readonly #options: FolderOptions;
   readonly #connection: OpenConnection;
-  readonly #turns: RecordTurns;
+  readonly #passes: AttemptEventReader;
   readonly #costs: CostFolder;
   /** The namespaces whose workers may write to this record. */
   readonly #allowed: readonly string[];
@@ -49,7 +49,7 @@ export class AttemptFolder {
     const { namespace } = connection.ref;
     this.#options = options;
     this.#connection = connection;
-    this.#turns = new RecordTurns(connection.results, connection.settings.resultKeyPrefix, options.newToken);
+    this.#passes = new AttemptEventReader(connection.results, connection.settings.resultKeyPrefix, options.newToken);
     this.#costs = new CostFolder(options);
     this.#allowed = [
       ...new Set([namespace, ...options.sharedConnections.filter((group) => group.includes(namespace)).flat()]),
@@ -70,7 +70,7 @@ export class AttemptFolder {
       const [scopes, nowMs] = [costScopesOf(users), this.#options.nowMs()];
       const idle = this.#costs.idleIn(scopes, nowMs);
       const isDue = isFirst || sweep.swept.length + sweep.noticed.length + idle.size > 0;
-      if ((isDue || (await this.#turns.hasBatches())) && (await this.#fold(users, { ...sweep, idle, nowMs })))
+      if ((isDue || (await this.#passes.hasBatches())) && (await this.#fold(users, { ...sweep, idle, nowMs })))
         return true;
       this.#costs.show(scopes, nowMs, async (namespace) => (await this.#keptOf(namespace, users)).costs);
       return false;
@@ -83,8 +83,8 @@ export class AttemptFolder {
   }
 
   async #begin(users: readonly OpenConnection[]): Promise<void> {
-    const wasRead = await this.#turns.wasRead();
-    this.#costs.begin(wasRead ? (await this.#turns.peek()).progress?.readUntilMs : undefined, this.#options.nowMs());
+    const wasRead = await this.#passes.wasRead();
+    this.#costs.begin(wasRead ? (await this.#passes.peek()).progress?.readUntilMs : undefined, this.#options.nowMs());
     for (const { namespace } of wasRead ? costScopesOf(users) : [])
       await this.#costs.recall(namespace, (await this.#keptOf(namespace, users)).costs);
     this.#listeningSinceMs = this.#options.nowMs();
@@ -92,9 +92,9 @@ export class AttemptFolder {
     if (!wasRead) for (const namespace of this.#allowed) this.#deserted.add(namespace);
   }
 
-  async #fold(users: readonly OpenConnection[], due: Omit<TurnSurroundings, 'namespaceOf' | 'open'>): Promise<boolean> {
+  async #fold(users: readonly OpenConnection[], due: Omit<AggregationPassContext, 'namespaceOf' | 'open'>): Promise<boolean> {
     const { telemetry } = this.#options;
-    const { hasMore, ended, costs, gaps } = await foldTurn(this.#turns, {
+    const { hasMore, ended, costs, gaps } = await runAggregationPass(this.#passes, {
       ...due,
       maxAgeMs: this.#options.recordsMaxAgeMs,
       namespaceOf: (batch) => this.#namespaceOf(batch),

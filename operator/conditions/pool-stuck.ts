@@ -59,7 +59,7 @@ export function judgeStuck(facts: PoolReadyFacts, nowMs: number): StuckVerdict {
   if (ofOthers.has(facts.problem?.reason)) return { state: 'Unknown' };
   const pods = facts.pods.map((pod) => (isShaky(pod, nowMs) ? { ...pod, isReady: false } : pod));
   const running = pods.filter(({ isReady }) => isReady).length;
-  const later = facts.pods.flatMap(turnsAtMs).filter((atMs) => atMs > nowMs);
+  const later = facts.pods.flatMap(verdictChangeTimesMs).filter((atMs) => atMs > nowMs);
   const again = later.length === 0 ? {} : { recheckAtMs: Math.min(...later) };
   const found = findTrouble({ ...facts, pods }, nowMs);
   if (found !== undefined) return { state: 'Stuck', stuck: { ...found, running }, ...again };
@@ -108,7 +108,7 @@ function isShaky({ restarts, isReady, readySinceMs = 0 }: PodFacts, nowMs: numbe
   return isReady && restarts > 1 && nowMs - readySinceMs < steadyAfterMs;
 }
 
-function turnsAtMs(pod: PodFacts): readonly number[] {
+function verdictChangeTimesMs(pod: PodFacts): readonly number[] {
   const { isReady, restarts, readySinceMs, unscheduledSinceMs } = pod;
   if (isReady) return restarts > 1 && readySinceMs !== undefined ? [readySinceMs + steadyAfterMs] : [];
   if (unscheduledSinceMs !== undefined) return [unscheduledSinceMs + nodeWithinMs];

@@ -1,7 +1,7 @@
 // The work queue behind every controller, like client-go's: it deduplicates object keys, limits concurrency and retries
 // failures with exponential backoff. Namespaces are served round-robin, so a busy one cannot starve the others.
 import { backoffMs, type Backoff } from '#core/base/backoff.ts';
-import { NamespaceTurns } from '#core/base/namespace-turns.ts';
+import { NamespaceFairQueue } from '#core/base/namespace-turns.ts';
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '#io/process-timers.ts';
 import type { TimeSlice } from '#io/time-slice.ts';
@@ -36,7 +36,7 @@ export class WorkQueue {
   /** The waiting keys, each with the time at which it was added, oldest first. */
   readonly #waiting = new Map<string, number>();
   /** The waiting keys that are not being processed, in round-robin order of their namespaces. */
-  readonly #turns: NamespaceTurns<string>;
+  readonly #roundRobin: NamespaceFairQueue<string>;
   readonly #working = new Set<string>();
   readonly #failures = new Map<string, number>();
   readonly #timers = new Map<string, { atMs: number; stop: () => void }>();
@@ -50,7 +50,7 @@ export class WorkQueue {
       slice: { mayGoOn: () => true },
       ...options,
     };
-    this.#turns = new NamespaceTurns(options.concurrency);
+    this.#roundRobin = new NamespaceFairQueue(options.concurrency);
   }
 
   add(key: string): void {
@@ -58,7 +58,7 @@ export class WorkQueue {
     this.#clearTimer(key);
     if (this.#waiting.has(key)) return;
     this.#waiting.set(key, this.#options.timers.nowMs());
-    if (!this.#working.has(key)) this.#turns.add(namespaceOf(key), key);
+    if (!this.#working.has(key)) this.#roundRobin.add(namespaceOf(key), key);
     this.#startNext();
   }
 
@@ -94,13 +94,13 @@ export class WorkQueue {
     this.#isClosed = true;
     for (const key of this.#timers.keys()) this.#clearTimer(key);
     this.#waiting.clear();
-    this.#turns.clear();
+    this.#roundRobin.clear();
     if (this.#working.size > 0) await this.#idle.promise;
   }
 
   #startNext(): void {
     while (this.#waiting.size > 0 && this.#options.slice.mayGoOn(() => this.#startNext())) {
-      const key = this.#turns.begin();
+      const key = this.#roundRobin.begin();
       if (key === undefined) return;
       this.#waiting.delete(key);
       this.#working.add(key);
@@ -116,8 +116,8 @@ export class WorkQueue {
       this.#postpone(key, error);
     }
     this.#working.delete(key);
-    this.#turns.end(namespaceOf(key));
-    if (this.#waiting.has(key)) this.#turns.add(namespaceOf(key), key);
+    this.#roundRobin.end(namespaceOf(key));
+    if (this.#waiting.has(key)) this.#roundRobin.add(namespaceOf(key), key);
     this.#startNext();
     if (this.#working.size === 0) {
       this.#idle.resolve(undefined);

@@ -3,7 +3,7 @@
 import type { SeenPod } from '#core/cost/book-idle.ts';
 import { costLimits } from '#core/cost/cost-limits.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
-import type { FoldedTurn } from '#io/attempts/fold-turn.ts';
+import type { AggregationPassResult } from '#io/attempts/fold-turn.ts';
 import type { CostSurroundings, FoldedCost } from '#io/cost/fold-cost.ts';
 import type { KeptCosts } from '#io/cost/kept-costs.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
@@ -101,7 +101,7 @@ export class CostFolder {
   }
 
   /** Applies what Redis has confirmed of a pass that began at `nowMs`. */
-  booked({ costs, gaps }: Pick<FoldedTurn, 'costs' | 'gaps'>, nowMs: number): void {
+  booked({ costs, gaps }: Pick<AggregationPassResult, 'costs' | 'gaps'>, nowMs: number): void {
     const { runCosts, telemetry } = this.#deps;
     this.#overflowedAtMs = gaps.find(({ cause }) => cause === 'Overflow')?.untilMs ?? this.#overflowedAtMs;
     for (const [namespace, folded] of costs) {

@@ -22,14 +22,14 @@ export const releaseDueMessages: Job = (deps) => ({
         if (reading?.schedule === undefined) return;
         const { nextInMs, off } = reading.schedule;
         runWithin(nextInMs);
-        void attempt(failures.turn, () => turn(off, scope, deps));
+        void attempt(failures.turn, () => syncScheduleSwitches(off, scope, deps));
       },
     };
   },
 });
 
 /** Turns the schedule of each queue on or off, as its TaskQueue specifies. */
-async function turn(off: ReadonlySet<string>, scope: JobScope, { remembered, depths }: JobDeps): Promise<void> {
+async function syncScheduleSwitches(off: ReadonlySet<string>, scope: JobScope, { remembered, depths }: JobDeps): Promise<void> {
   const { broker, ref } = scope.connection;
   const [{ queues: known, retired }, queues] = [remembered.of(ref), scope.queues()];
   const present = new Set(queues.map(wireNameOf));

@@ -19,7 +19,7 @@ import { NotBegun } from './recovery/not-begun.ts';
 import type { RememberedRun, ShownRun } from './recovery/recovery.ts';
 import type { Router } from './ports/route.ts';
 import { RunDriver } from './driver/run-driver.ts';
-import { NarrowTurns } from './driver/turn-pace.ts';
+import { NarrowRunActivity } from './driver/turn-pace.ts';
 import { ScheduledTasks } from './run/scheduled-tasks.ts';
 import type { RunPorts } from './ports/run-ports.ts';
 import type { RunSettings } from './ports/run-settings.ts';
@@ -70,7 +70,7 @@ export class RunEngine {
   readonly #window: Window;
   readonly #listening: Listening;
   readonly #scheduledTasks = new ScheduledTasks();
-  readonly #narrowTurns = new NarrowTurns();
+  readonly #narrowRunActivity = new NarrowRunActivity();
   /** The sent times of adopted runs that have not begun here yet, by UID. */
   readonly #sentTimes = new Map<string, SentTimes>();
   readonly #givenIds = new GivenIds();
@@ -193,7 +193,7 @@ export class RunEngine {
     if (this.#isClosed) throw new NotBegun(`Workflow ${order.uid}: its connection was closed while the run began`);
     if (!isNew) this.#listening.sweepSoon();
     const { plan, router, settings, recordsRoundsInStatus } = order;
-    const shared = { window: this.#window, room: this.#listening.room, narrowTurns: this.#narrowTurns };
+    const shared = { window: this.#window, room: this.#listening.room, narrowRunActivity: this.#narrowRunActivity };
     const ports = {
       ...this.ports,
       ...shared,

@@ -10,9 +10,9 @@ import { encodeTaskId } from '#core/base/task-id.ts';
 import { runCostIn } from '#core/cost/run-cost.ts';
 import { AttemptRecord, recordKey } from '#io/attempts/attempt-record.ts';
 import { latestAttempts, searchNames, searchRing } from '#io/attempts/find-attempts.ts';
-import { foldTurn, type FoldedTurn, type TurnSurroundings } from '#io/attempts/fold-turn.ts';
+import { runAggregationPass, type AggregationPassResult, type AggregationPassContext } from '#io/attempts/fold-turn.ts';
 import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
-import { RecordTurns } from '#io/attempts/record-turns.ts';
+import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import type { CostSurroundings } from '#io/cost/fold-cost.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
@@ -29,9 +29,9 @@ function noteOf(task: string, more: Partial<AttemptEvent> = {}): AttemptEvent {
 /** A record of its own. */
 function openPlace() {
   const [client, prefix] = [redis.client(), `${randomUUID()}:`];
-  const [turns, kept] = [new RecordTurns(client, prefix), new KeptAttempts({ client, prefix, namespaceUid: 'uid' })];
-  const fold = (more: Partial<TurnSurroundings> = {}): Promise<FoldedTurn> =>
-    foldTurn(turns, { namespaceOf: () => 'ml', open: () => Promise.resolve({ kept, cluster }), nowMs, ...more });
+  const [turns, kept] = [new AttemptEventReader(client, prefix), new KeptAttempts({ client, prefix, namespaceUid: 'uid' })];
+  const fold = (more: Partial<AggregationPassContext> = {}): Promise<AggregationPassResult> =>
+    runAggregationPass(turns, { namespaceOf: () => 'ml', open: () => Promise.resolve({ kept, cluster }), nowMs, ...more });
   let serial = 0;
   return {
     ...{ client, prefix, turns, kept, fold },

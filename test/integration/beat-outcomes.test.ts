@@ -4,9 +4,9 @@ import type { AttemptEvent } from '#core/attempts/attempt-note.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { BeatEntry } from '#core/resources/beat-status.ts';
 import { AttemptRecord } from '#io/attempts/attempt-record.ts';
-import { foldTurn } from '#io/attempts/fold-turn.ts';
+import { runAggregationPass } from '#io/attempts/fold-turn.ts';
 import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
-import { RecordTurns } from '#io/attempts/record-turns.ts';
+import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import { BeatOutcomes } from '#operator/controllers/beat/beat-outcomes.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
@@ -20,7 +20,7 @@ const cluster = { podNamed: () => undefined, taskQueueOf: (name: string) => name
  */
 async function failingAfter(story: string, showsErrors = true): Promise<BeatEntry['failing']> {
   const [client, prefix] = [redis.client(), `${randomUUID()}:`];
-  const [turns, kept] = [new RecordTurns(client, prefix), new KeptAttempts({ client, prefix, namespaceUid: 'uid' })];
+  const [turns, kept] = [new AttemptEventReader(client, prefix), new KeptAttempts({ client, prefix, namespaceUid: 'uid' })];
   let [nowMs, serial, outcomes] = [Date.now(), 0, new BeatOutcomes(undefined, showsErrors)];
   let entry: BeatEntry = { name: 'nightly', task: 'sum', schedule: 'every 1m', sent: 0, missed: 0 };
   const end = async (ids: readonly string[], mark: string): Promise<void> => {
@@ -32,7 +32,7 @@ async function failingAfter(story: string, showsErrors = true): Promise<BeatEntr
     const notes = ids.map((id) => ({ ...how, id, ...about }) as AttemptEvent);
     const head = { atMs: nowMs, worker: 'w@pod', namespace: 'ml', podUid: 'u', startedAtMs: 1, serial: (serial += 1) };
     await new AttemptRecord(client, prefix).write({ batch: { ...head, notes }, latest: new Map() });
-    await foldTurn(turns, { namespaceOf: () => 'ml', open: () => Promise.resolve({ kept, cluster }), nowMs });
+    await runAggregationPass(turns, { namespaceOf: () => 'ml', open: () => Promise.resolve({ kept, cluster }), nowMs });
   };
   for (const word of story.split(' ')) {
     for (const part of word.split('+')) {

@@ -7,7 +7,7 @@ import type { TaskWorker } from '#core/attempts/show/show-worker.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { labelsOfPool } from '#core/resources/worker-labels.ts';
-import { RecordTurns } from '#io/attempts/record-turns.ts';
+import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { fillTasks, slowerTask } from '../../tools/bench/fill-tasks.ts';
@@ -255,7 +255,7 @@ test('a list warns if the record began more than two minutes after the oldest Ta
   // Kubernetes sets the time of creation, in whole seconds. So the record is dated ahead instead.
   await expect.poll(() => Date.now(), patiently).toBeGreaterThan(createdAtMs + 1_000);
   await space.create('TaskQueue', 'new', {});
-  const turns = new RecordTurns(redis.client({ db: 2 }), '');
+  const turns = new AttemptEventReader(redis.client({ db: 2 }), '');
   const warningsIfBegunAfter = async (ms: number): Promise<string> => {
     await turns.finish(await turns.take(), { sinceMs: createdAtMs + ms, readUntilMs: Date.now(), gaps: [] }, []);
     return (await plugin('tasks', 'summary', '--since', '50h', '-n', 'late')).stderr;

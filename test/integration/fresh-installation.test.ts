@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { RecordTurns } from '#io/attempts/record-turns.ts';
+import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { addChartAccounts, renderChartSecrets } from '../support/chart-accounts.ts';
@@ -47,7 +47,7 @@ afterAll(async () => {
 });
 
 test('the record of tasks begins before the first task, and no list or search warns', async () => {
-  await expect.poll(async () => (await new RecordTurns(client, 'demo:').peek()).progress).toBeDefined();
+  await expect.poll(async () => (await new AttemptEventReader(client, 'demo:').peek()).progress).toBeDefined();
   const [doctor, summary, search] = await Promise.all([
     plugin('doctor'),
     plugin('tasks', 'summary', '--since', '24h'),

@@ -3,9 +3,9 @@ import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-note.ts';
 import type { ClusterFacts } from '#core/attempts/fold/follow-worker.ts';
 import { chanceOf } from '#core/base/chance.ts';
 import { AttemptRecord } from '#io/attempts/attempt-record.ts';
-import { foldTurn } from '#io/attempts/fold-turn.ts';
+import { runAggregationPass } from '#io/attempts/fold-turn.ts';
 import { KeptAttempts, type AttemptStatsLocation } from '#io/attempts/kept-attempts.ts';
-import { RecordTurns } from '#io/attempts/record-turns.ts';
+import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 
 export interface FillOptions extends AttemptStatsLocation {
   readonly namespace: string;
@@ -41,7 +41,7 @@ const tasks: readonly (readonly [name: string, ms: number, error?: (n: number) =
  */
 export async function fillTasks(options: FillOptions): Promise<void> {
   const { client, prefix, namespace, count, queue = 'celery' } = options;
-  const [record, turns] = [new AttemptRecord(client, prefix), new RecordTurns(client, prefix)];
+  const [record, turns] = [new AttemptRecord(client, prefix), new AttemptEventReader(client, prefix)];
   const folded = { kept: new KeptAttempts(options), cluster };
   const nowMs = Date.now();
   let serial = 0;
@@ -54,7 +54,7 @@ export async function fillTasks(options: FillOptions): Promise<void> {
   };
   const surroundings = { namespaceOf: () => namespace, open: () => Promise.resolve(folded), nowMs };
   const fold = async (): Promise<void> => {
-    while ((await foldTurn(turns, surroundings)).hasMore);
+    while ((await runAggregationPass(turns, surroundings)).hasMore);
   };
   for (let first = 0; first < count; first += eventLimits.inBatch) {
     const notes = Array.from({ length: Math.min(eventLimits.inBatch, count - first) }, (_, at) =>

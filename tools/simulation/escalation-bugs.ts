@@ -1,4 +1,4 @@
-import { RoutesOfTurn } from '#operator/runs/ports/route.ts';
+import { RouteCache } from '#operator/runs/ports/route.ts';
 import { RunRoutes } from '#operator/runs/ports/run-routes.ts';
 import { escalating } from './escalation.ts';
 import { Chance } from './kernel/chance.ts';
@@ -48,15 +48,15 @@ function wrongPlace(): () => void {
   );
 }
 
-type Attempt = Parameters<RoutesOfTurn['find']>[1];
+type Attempt = Parameters<RouteCache['find']>[1];
 
 /** A route is found as if the attempt were another one. */
 function routedAs(change: (attempt: Attempt) => Attempt): () => void {
   return replaced(
-    RoutesOfTurn.prototype,
+    RouteCache.prototype,
     'find',
     (find) =>
-      function (this: RoutesOfTurn, step, attempt) {
+      function (this: RouteCache, step, attempt) {
         return find.call(this, step, change(attempt));
       },
   );

@@ -1,4 +1,4 @@
-import { WriteTurns } from '#operator/controllers/workflow/write-turns.ts';
+import { WriteRateLimiter } from '#operator/controllers/workflow/write-turns.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { reporting } from './reports.ts';
 import { replaced } from './replaced.ts';
@@ -11,7 +11,7 @@ export const reportBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       kinds: [],
       swarm: reporting,
-      spoil: () => replaced(WriteTurns.prototype, 'waitMs', () => () => 600_000),
+      spoil: () => replaced(WriteRateLimiter.prototype, 'waitMs', () => () => 600_000),
     },
   },
 };

@@ -1,4 +1,4 @@
-import { TurnRing } from '#operator/runs/window/turn-ring.ts';
+import { RoundRobin } from '#operator/runs/window/turn-ring.ts';
 import type { Bid } from '#operator/runs/window/bid.ts';
 import { WindowQueue } from '#operator/runs/window/window-queue.ts';
 import type { PlantedBug } from './planted-bug.ts';
@@ -26,12 +26,12 @@ function crowded(drawn: Swarm, crowd: readonly number[]): Swarm {
 
 function oneFirst(): () => void {
   const undo = [
-    replaced(TurnRing.prototype, 'serve', () => () => undefined),
+    replaced(RoundRobin.prototype, 'serve', () => () => undefined),
     replaced(
-      TurnRing.prototype,
+      RoundRobin.prototype,
       'first',
       (first) =>
-        function (this: TurnRing<unknown>): readonly unknown[] {
+        function (this: RoundRobin<unknown>): readonly unknown[] {
           return first.call(this, 1);
         },
     ),

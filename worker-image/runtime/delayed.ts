@@ -1,7 +1,7 @@
 // Holds claimed messages in the worker's memory while they wait for their eta or for a rate limit. They occupy no slot.
 // Number and size are limited; when not all fit, those that are due last are returned to the caller.
 import type { Delivery } from '#io/brokers/broker.ts';
-import { InTurns } from './in-turns.ts';
+import { RoundRobinQueue } from './in-turns.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 /** One message and when it is due. */
@@ -33,7 +33,7 @@ export class Delayed {
   readonly #clock: WorkerClock;
   readonly #entries = new Map<string, Entry>();
   /** The messages that wait for a rate limit, by task. Keys are served round-robin here, as in their keyed queue. */
-  readonly #limited = new Map<string, InTurns<Entry>>();
+  readonly #limited = new Map<string, RoundRobinQueue<Entry>>();
   #text = 0;
   #lastDueMs = Number.NEGATIVE_INFINITY;
 
@@ -95,8 +95,8 @@ export class Delayed {
     return taken.map(({ delivery }) => delivery);
   }
 
-  #limitedBy(task: string): InTurns<Entry> {
-    const entries = this.#limited.get(task) ?? new InTurns<Entry>(({ delivery }) => delivery.line);
+  #limitedBy(task: string): RoundRobinQueue<Entry> {
+    const entries = this.#limited.get(task) ?? new RoundRobinQueue<Entry>(({ delivery }) => delivery.line);
     this.#limited.set(task, entries);
     return entries;
   }

@@ -1,7 +1,7 @@
 /**
  * A queue that groups its items by key and serves the keys round-robin. With a single key it is first in, first out.
  */
-export class InTurns<Item> {
+export class RoundRobinQueue<Item> {
   /** The items of each key. The key that is served next comes first. */
   readonly #queues = new Map<string | undefined, Set<Item>>();
   readonly #keyOf: (item: Item) => string | undefined;

@@ -74,7 +74,7 @@ export class RateLimits {
     const nowMs = clock.nowMs();
     const limit = { text, everyMs, nextMs: Math.min(before?.nextMs ?? nowMs, nowMs + everyMs) };
     this.#limits.set(task, limit);
-    this.#awaitTurn(task, limit);
+    this.#scheduleNext(task, limit);
     return true;
   }
 
@@ -102,27 +102,27 @@ export class RateLimits {
   /** Call this when `delayed` holds a message for this task. */
   waits(task: string): void {
     const limit = this.#limits.get(task);
-    if (limit !== undefined) this.#awaitTurn(task, limit);
+    if (limit !== undefined) this.#scheduleNext(task, limit);
     if (!this.#isSharing) this.#shareLater();
   }
 
-  #awaitTurn(task: string, limit: Limit): void {
+  #scheduleNext(task: string, limit: Limit): void {
     const { clock, delayed } = this.#options;
     if (limit.stop !== undefined || delayed.countLimited(task) === 0) return;
     limit.stop = clock.after(Math.max(limit.nextMs - clock.nowMs(), 0), () => {
       limit.stop = undefined;
-      this.#takeTurn(task, limit);
+      this.#startNext(task, limit);
     });
   }
 
   /** If no slot is free, all waiting messages are requeued in order: other workers may have capacity. */
-  #takeTurn(task: string, limit: Limit): void {
+  #startNext(task: string, limit: Limit): void {
     const { clock, delayed, begin, hasRoom, handBack } = this.#options;
     if (limit.nextMs <= clock.nowMs()) {
       if (hasRoom()) for (const delivery of delayed.takeLimited(task, 0, 1)) begin(delivery);
       else handBack(delayed.takeLimited(task));
     }
-    this.#awaitTurn(task, limit);
+    this.#scheduleNext(task, limit);
   }
 
   #shareLater(): void {

@@ -14,7 +14,7 @@ import { decodeValue } from './typed-value.ts';
 /**
  * How often a map yields to the event loop between two items, so that other work runs and a request to stop can arrive.
  */
-const TURN_MS = 10;
+const YIELD_INTERVAL_MS = 10;
 
 export function isMap(task: string): boolean {
   return task === mapTask || task === starmapTask;
@@ -34,18 +34,18 @@ export async function runMap(registry: Registry, call: PreparedCall, host: CallH
   }
   const request = { ...call.request, task: each.task };
   const results: JsonText[] = [];
-  let turnMs = performance.now();
+  let yieldedAtMs = performance.now();
   for (const item of valuesOf(call, items)) {
     const args = call.request.task === mapTask ? [item] : item;
     if (!Array.isArray(args)) return typeError('an item of celery.starmap is not a list of arguments');
     const outcome = await runTask(task, { ...call, request, given: { args, named: {} } }, host);
     if (outcome.kind !== 'Succeeded') return outcome;
     results.push(outcome.resultText);
-    if (performance.now() - turnMs < TURN_MS) continue;
+    if (performance.now() - yieldedAtMs < YIELD_INTERVAL_MS) continue;
     await new Promise((resolve) => setImmediate(resolve));
     const signal = host.signal();
     if (signal.aborted && isFinal(signal.reason)) return { kind: 'Failed', ...raisedBy(signal.reason, 'arpeggio') };
-    turnMs = performance.now();
+    yieldedAtMs = performance.now();
   }
   return { kind: 'Succeeded', resultText: arrayOf(results) };
 }

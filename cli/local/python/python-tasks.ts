@@ -14,7 +14,7 @@ import { PythonProgram } from './python-program.ts';
 import { PythonWorker } from './python-worker.ts';
 import { storeAnswers } from './store-answers.ts';
 import { TaskProcesses } from './task-processes.ts';
-import { TerminalTurns } from './terminal-turns.ts';
+import { TerminalMutex } from './terminal-turns.ts';
 
 /** The time allowed for the app's `worker_shutdown` receivers and exit handlers. */
 const shutdownGraceMs = 5_000;
@@ -56,18 +56,18 @@ export class PythonTasks {
   readonly #stoppedIds = new Set<string>();
   readonly #options: PythonTasksOptions;
   readonly #processes: TaskProcesses;
-  readonly #turns: TerminalTurns;
+  readonly #terminalMutex: TerminalMutex;
   readonly #broken = Promise.withResolvers<string>();
   readonly #lastWords = new Map<string, string>();
   #program: PythonProgram<{ readonly tasks: readonly string[] }> | undefined;
 
   constructor(options: PythonTasksOptions) {
     this.#options = options;
-    this.#turns = new TerminalTurns((pid) => options.yieldTerminal(this.worker.runIn(pid)));
+    this.#terminalMutex = new TerminalMutex((pid) => options.yieldTerminal(this.worker.runIn(pid)));
     this.#processes = new TaskProcesses({
       most: options.concurrency,
       onExit: (pid, status) => {
-        this.#turns.leave(pid);
+        this.#terminalMutex.leave(pid);
         this.worker.lose(pid, status);
       },
       onFailure: (status) =>
@@ -126,8 +126,8 @@ export class PythonTasks {
         const { task, id, stepId } = this.worker.runIn(pid) ?? {};
         for (const line of text.split('\n')) log[level](task === undefined ? {} : { task, taskId: stepId ?? id }, line);
       },
-      takeTerminal: ({ pid }: Question) => this.#turns.take(pid),
-      leaveTerminal: ({ pid }: Question) => this.#turns.leave(pid),
+      takeTerminal: ({ pid }: Question) => this.#terminalMutex.take(pid),
+      leaveTerminal: ({ pid }: Question) => this.#terminalMutex.leave(pid),
     };
   }
 

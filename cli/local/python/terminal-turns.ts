@@ -4,7 +4,7 @@
 export type YieldTerminal = (pid: number) => Promise<() => void>;
 
 /** Grants the terminal in the order of requests. The other processes wait at their breakpoints. */
-export class TerminalTurns {
+export class TerminalMutex {
   readonly #yieldTo: YieldTerminal;
   readonly #leaving = new Map<number, () => void>();
   #last: Promise<unknown> = Promise.resolve();

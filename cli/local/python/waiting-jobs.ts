@@ -14,8 +14,8 @@ export class WaitingJobs {
   readonly #clock: WorkerClock;
   readonly #onDue: (job: Job) => void;
   readonly #waiting = new Map<Job, WaitingJob & { readonly cancel: () => void }>();
-  readonly #nextTurnMs = new Map<string, number>();
-  readonly #withTurn = new WeakSet<Job>();
+  readonly #nextStartMs = new Map<string, number>();
+  readonly #withReservedStart = new WeakSet<Job>();
 
   constructor(clock: WorkerClock, onDue: (job: Job) => void) {
     this.#clock = clock;
@@ -30,7 +30,7 @@ export class WaitingJobs {
   keep(job: Job, begin: JobBegin): boolean {
     const nowMs = this.#clock.nowMs();
     const etaMs = Math.floor(begin.etaMs ?? 0);
-    const dueMs = etaMs > nowMs ? etaMs : this.#turnOf(job, begin, nowMs);
+    const dueMs = etaMs > nowMs ? etaMs : this.#reserveStart(job, begin, nowMs);
     if (dueMs <= nowMs) return false;
     const cancel = this.#clock.after(dueMs - nowMs, () => this.#wake(job));
     this.#waiting.set(job, { begin, dueMs, cancel });
@@ -53,11 +53,11 @@ export class WaitingJobs {
     this.#onDue(job);
   }
 
-  #turnOf(job: Job, { task, perSecond }: JobBegin, nowMs: number): number {
-    if (perSecond <= 0 || this.#withTurn.has(job)) return nowMs;
-    const turnMs = Math.max(nowMs, this.#nextTurnMs.get(task) ?? 0);
-    this.#nextTurnMs.set(task, turnMs + 1_000 / perSecond);
-    this.#withTurn.add(job);
-    return turnMs;
+  #reserveStart(job: Job, { task, perSecond }: JobBegin, nowMs: number): number {
+    if (perSecond <= 0 || this.#withReservedStart.has(job)) return nowMs;
+    const startMs = Math.max(nowMs, this.#nextStartMs.get(task) ?? 0);
+    this.#nextStartMs.set(task, startMs + 1_000 / perSecond);
+    this.#withReservedStart.add(job);
+    return startMs;
   }
 }

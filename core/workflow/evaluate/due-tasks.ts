@@ -20,7 +20,7 @@ export class DueTasks {
 
   /** Adds a due task. `routingClass` comes from `routingClassOf`. */
   add(way: number, slot: number): void {
-    if (way !== this.#way) this.#turnTo(way);
+    if (way !== this.#way) this.#switchTo(way);
     this.#count += 1;
     if (this.#count <= mostDue) this.#name(way, slot);
   }
@@ -45,7 +45,7 @@ export class DueTasks {
 
   /** The number of due tasks, by routing class. */
   counts(): ReadonlyMap<number, number> {
-    this.#turnTo(-1);
+    this.#switchTo(-1);
     return this.#counts;
   }
 
@@ -54,7 +54,7 @@ export class DueTasks {
     this.#ways.push(way);
   }
 
-  #turnTo(way: number): void {
+  #switchTo(way: number): void {
     if (this.#count > 0) this.#counts.set(this.#way, this.#count);
     this.#way = way;
     this.#count = this.#counts.get(way) ?? 0;

@@ -100,7 +100,7 @@ function reportedProgressOf({ steps = [] }: WorkflowStatus = {}): string {
 const counting: ReadonlySet<string | undefined> = new Set(['Running', 'Suspended', 'Cancelling', 'Finalizing']);
 
 /** Whether a status is the first one of its state and round. */
-export function isTurn(shown: WorkflowStatus | undefined, next: WorkflowStatus): boolean {
+export function isStateTransition(shown: WorkflowStatus | undefined, next: WorkflowStatus): boolean {
   return shown?.state !== next.state || shown?.round !== next.round;
 }
 
@@ -115,7 +115,7 @@ function hasFirstRunning(shown: WorkflowStatus, next: WorkflowStatus, { wasTurn 
 }
 
 function hasTurned(shown: WorkflowStatus, next: WorkflowStatus): boolean {
-  if (isTurn(shown, next)) return true;
+  if (isStateTransition(shown, next)) return true;
   if ((shown.failed ?? 0) === 0 && (next.failed ?? 0) > 0) return true;
   if (shown.failedHandler === undefined && next.failedHandler !== undefined) return true;
   // In the states of `progressStates`, the message only has progress and what the run waits for. Other rules cover

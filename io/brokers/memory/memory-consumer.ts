@@ -20,7 +20,7 @@ export class MemoryConsumer implements Consumer {
   readonly #options: MemoryConsumerOptions;
   #queues: readonly string[];
   #claimed = 0;
-  #turn = 0;
+  #firstQueueIndex = 0;
   /** Whether the latest claim found only messages that this worker may not run, and nothing has changed since. */
   #isPassedOver = false;
   readonly #unlisten: () => void;
@@ -42,14 +42,14 @@ export class MemoryConsumer implements Consumer {
     const queues = this.#queues;
     this.isResting = broker.restMsOf(podUid) > 0;
     if (this.isResting) return Promise.resolve([]);
-    const inTurn = [...queues.slice(this.#turn), ...queues.slice(0, this.#turn)];
-    const inOrder = broker.traffic.inOrder(inTurn, () => processTimers.chance());
+    const rotated = [...queues.slice(this.#firstQueueIndex), ...queues.slice(0, this.#firstQueueIndex)];
+    const inOrder = broker.traffic.inOrder(rotated, () => processTimers.chance());
     const { incarnation } = this;
     const deliveries = claimMessages(broker, { incarnation, queues: inOrder, most, atWork, firstTag: this.#claimed });
     this.#claimed += deliveries.length;
     for (const { tag, suspicion } of deliveries) if (suspicion !== undefined) this.#suspects.set(tag, suspicion.death);
     this.#isPassedOver = deliveries.length === 0 && queues.some((queue) => broker.count(queue) > 0);
-    if (deliveries.length > 0) this.#turn = (this.#turn + 1) % queues.length;
+    if (deliveries.length > 0) this.#firstQueueIndex = (this.#firstQueueIndex + 1) % queues.length;
     return Promise.resolve(deliveries);
   }
 

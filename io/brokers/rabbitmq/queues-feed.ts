@@ -58,7 +58,7 @@ export class QueuesFeed implements AmqpFeed {
   readonly #listeners = new QueueListeners();
   /** How many more messages the latest `take` could have returned. 0 if a queue has rules. */
   #room = 0;
-  #turn = 0;
+  #nextIndex = 0;
   #weights: ReadonlyMap<string, number> = new Map();
   #forgetWoken: () => void = () => undefined;
 
@@ -78,7 +78,7 @@ export class QueuesFeed implements AmqpFeed {
       this.#all.set(queue, tap);
       return tap;
     });
-    this.#turn = 0;
+    this.#nextIndex = 0;
   }
 
   async take(
@@ -90,7 +90,7 @@ export class QueuesFeed implements AmqpFeed {
     this.#forgetWoken();
     // A queue is polled only after its consumer has been cancelled.
     if (left.size > 0 || !this.#taps.some((tap) => tap.hasWoken)) this.#listeners.stop();
-    const taken = await this.#takeInTurn(most, new Map(left));
+    const taken = await this.#takeRoundRobin(most, new Map(left));
     this.#room = left.size > 0 ? 0 : most - taken.length;
     this.#listeners.fitTo(this.#room);
     // A worker with free slots soon claims the other pushed messages. If it claimed nothing, they are from a queue that
@@ -127,7 +127,7 @@ export class QueuesFeed implements AmqpFeed {
   }
 
   /** `remaining` says how many may still be fetched from each queue. */
-  async #takeInTurn(most: number, left: Map<string, number>): Promise<readonly AmqpDelivery[]> {
+  async #takeRoundRobin(most: number, left: Map<string, number>): Promise<readonly AmqpDelivery[]> {
     const taken: AmqpDelivery[] = [];
     const waiting = new Map<QueueTap, number>();
     const isOpen = (tap: QueueTap): boolean => left.get(tap.queue) !== 0 && waiting.get(tap) !== 0;
@@ -150,12 +150,12 @@ export class QueuesFeed implements AmqpFeed {
   }
 
   #next(isOpen: (tap: QueueTap) => boolean): QueueTap | undefined {
-    const next = this.#inTurn().find(isOpen);
-    if (next !== undefined) this.#turn = (this.#taps.indexOf(next) + 1) % this.#taps.length;
+    const next = this.#inPollOrder().find(isOpen);
+    if (next !== undefined) this.#nextIndex = (this.#taps.indexOf(next) + 1) % this.#taps.length;
     return next;
   }
 
-  #inTurn(): readonly QueueTap[] {
+  #inPollOrder(): readonly QueueTap[] {
     const weights = this.#weights;
     if (weights.size > 0)
       return inWeightedOrder(
@@ -163,7 +163,7 @@ export class QueuesFeed implements AmqpFeed {
         ({ queue }) => weights.get(queue) ?? 1,
         () => processTimers.chance(),
       );
-    return [...this.#taps.slice(this.#turn), ...this.#taps.slice(0, this.#turn)];
+    return [...this.#taps.slice(this.#nextIndex), ...this.#taps.slice(0, this.#nextIndex)];
   }
 
   #returnWokenSoon(): void {

@@ -35,9 +35,9 @@ export class CanvasReader {
     const routes = JSON.stringify([declared, [queue, ...queues].map(({ metadata, spec }) => [metadata.name, spec])]);
     const key = createHash('sha256').update(routes).update(text, 'utf8').digest('hex');
     if (this.#last?.key === key) return this.#last.reading;
-    const turn = idle.then(() => readInThread(text, facts));
-    idle = turn.catch(() => undefined).then(() => undefined);
-    const reading = await turn;
+    const queuedRead = idle.then(() => readInThread(text, facts));
+    idle = queuedRead.catch(() => undefined).then(() => undefined);
+    const reading = await queuedRead;
     this.#last = { key, reading };
     return reading;
   }

@@ -8,13 +8,13 @@ import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { noTelemetry } from '#core/telemetry/telemetry.ts';
 import { withGitOpsCondition } from '#core/workflow/status/gitops-conditions.ts';
-import { isTurn, leastPauseMs, reportDueMs, statusDue, type StatusDue } from '#core/workflow/status/status-due.ts';
+import { isStateTransition, leastPauseMs, reportDueMs, statusDue, type StatusDue } from '#core/workflow/status/status-due.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchStatus } from '#io/kube/status.ts';
 import type { Requeue } from '../../control/controller.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { WriteTurns } from './write-turns.ts';
+import { WriteRateLimiter } from './write-turns.ts';
 
 /**
  * The status fields that describe a run in progress. They are wrong once the Workflow has ended, even if its run is
@@ -64,7 +64,7 @@ export class WorkflowStatusWriter {
   readonly #turned = new Set<string>();
   readonly #computedAtMs = new Map<string, number>();
   readonly #knownSinceMs = new Map<string, number>();
-  readonly #turns = new WriteTurns(limits.reportsPerSecond);
+  readonly #progressRateLimiter = new WriteRateLimiter(limits.reportsPerSecond);
 
   constructor(deps: WriterDeps) {
     this.#deps = deps;
@@ -101,7 +101,7 @@ export class WorkflowStatusWriter {
     if (pauseMs === undefined || due.write === 'Now') return due;
     const nowMs = this.#deps.nowMs();
     const restMs = pauseMs - (nowMs - (this.#writtenAtMs.get(uid) ?? 0));
-    const waitMs = restMs > 0 ? restMs : this.#turns.waitMs(uid, nowMs);
+    const waitMs = restMs > 0 ? restMs : this.#progressRateLimiter.waitMs(uid, nowMs);
     if (waitMs === 0) return { write: 'Now' };
     return { write: 'Later', afterMs: due.write === 'Later' ? Math.min(due.afterMs, waitMs) : waitMs };
   }
@@ -147,7 +147,7 @@ export class WorkflowStatusWriter {
     telemetry.statusWritten(namespace, next, workflow.status);
     if (next.finishedAt !== undefined && workflow.status?.finishedAt === undefined)
       telemetry.workflowEnded(namespace, next.state ?? '', Math.max(0, ranMs ?? shownSpanMs(next)) / 1_000);
-    if (isTurn(workflow.status, next)) this.#turned.add(uid);
+    if (isStateTransition(workflow.status, next)) this.#turned.add(uid);
     else this.#turned.delete(uid);
   }
 
@@ -168,7 +168,7 @@ export class WorkflowStatusWriter {
     this.#turned.delete(uid);
     this.#computedAtMs.delete(uid);
     this.#knownSinceMs.delete(uid);
-    this.#turns.forget(uid);
+    this.#progressRateLimiter.forget(uid);
   }
 
   async #store(workflow: Workflow, patch: object): Promise<void> {

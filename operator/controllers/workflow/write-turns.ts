@@ -3,9 +3,9 @@
  * `perSecond` writes a second, with a burst of the same size. When it is empty, each caller reserves a future token, in
  * order of arrival.
  */
-export class WriteTurns {
+export class WriteRateLimiter {
   readonly #perSecond: number;
-  readonly #turns = new Map<string, number>();
+  readonly #reservedAtMs = new Map<string, number>();
   /** When the next token is available. */
   #nextMs = -Infinity;
 
@@ -15,19 +15,19 @@ export class WriteTurns {
 
   /** How long the caller must wait for its token. 0 means that it may write now, and consumes the token. */
   waitMs(who: string, nowMs: number): number {
-    const turnMs = this.#turns.get(who) ?? this.#next(nowMs);
-    if (turnMs > nowMs) this.#turns.set(who, turnMs);
-    else this.#turns.delete(who);
-    return Math.max(0, turnMs - nowMs);
+    const tokenAtMs = this.#reservedAtMs.get(who) ?? this.#next(nowMs);
+    if (tokenAtMs > nowMs) this.#reservedAtMs.set(who, tokenAtMs);
+    else this.#reservedAtMs.delete(who);
+    return Math.max(0, tokenAtMs - nowMs);
   }
 
   forget(who: string): void {
-    this.#turns.delete(who);
+    this.#reservedAtMs.delete(who);
   }
 
   #next(nowMs: number): number {
-    const turnMs = Math.max(nowMs - 1_000, this.#nextMs);
-    this.#nextMs = turnMs + 1_000 / this.#perSecond;
-    return turnMs;
+    const tokenAtMs = Math.max(nowMs - 1_000, this.#nextMs);
+    this.#nextMs = tokenAtMs + 1_000 / this.#perSecond;
+    return tokenAtMs;
   }
 }

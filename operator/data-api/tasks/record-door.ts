@@ -3,7 +3,7 @@
 import { recordWarnings, type RecordState } from '#core/attempts/show/record-warnings.ts';
 import { taskSelectionOf, type TaskSelection } from '#core/attempts/show/task-selection.ts';
 import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
-import { RecordTurns } from '#io/attempts/record-turns.ts';
+import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
@@ -42,7 +42,7 @@ export class RecordDoor {
   ): Promise<Visited> {
     return visitResults(this.#door, namespace, async (connection, home, inUseSinceMs) => {
       const kept = await this.keptOf(connection);
-      const state = await new RecordTurns(connection.results, connection.settings.resultKeyPrefix).peek();
+      const state = await new AttemptEventReader(connection.results, connection.settings.resultKeyPrefix).peek();
       const own = await work({ ...state, namespace: home, connection: connection.ref.name, kept });
       return [...recordWarnings(state, { namespace: home, sinceMs, inUseSinceMs, nowMs: Date.now() }), ...(own ?? [])];
     });

@@ -39,10 +39,10 @@ export function celeryRuntime(pool: WorkerPool, inputs: CeleryInputs): PodRuntim
   if (celery === undefined) throw new Error(`WorkerPool ${pool.metadata.name} has runtime Celery, and no celery.app`);
   const python = celery.command ?? ['python'];
   const variables = { ARPEGGIO_CLUSTER: inputs.namespaceUid, ...ownVariables(spec, celery, inputs) };
-  const tasksInTurn = takesOneMore.has(celery.pool) ? 2 : 1;
+  const consecutiveTasks = takesOneMore.has(celery.pool) ? 2 : 1;
   return {
     user: { runAsUser: spec.runAsUser ?? firstUser, runAsGroup: rootGroup, fsGroup: volumeGroup },
-    graceSeconds: tasksInTurn * inputs.drainSeconds + handBackSeconds,
+    graceSeconds: consecutiveTasks * inputs.drainSeconds + handBackSeconds,
     folders: [
       // Without it, Celery's prefork pool does not start for users other than root.
       sharedMemoryOf(),

@@ -49,7 +49,7 @@ export interface CallKeys {
 const mostFetched = 200;
 
 /** Approximate maximum number of keys that one pass computes or looks up. */
-export const keysPerTurn = 2_000;
+export const maxKeysPerPass = 2_000;
 
 /** The keys under which the results of a call are stored. */
 export function entryKeysOf({ key, items }: Keys): readonly string[] {
@@ -69,7 +69,7 @@ export function keysOf(view: RunView, tasks: readonly CachedTask[], bounds?: Cac
   let [length, count] = [0, 0];
   for (const task of tasks) {
     if (needs.length >= mostFetched) break;
-    if (length > limits.publishedBytesPerCall || count >= keysPerTurn) return { calls, needs, hasMore: true };
+    if (length > limits.publishedBytesPerCall || count >= maxKeysPerPass) return { calls, needs, hasMore: true };
     try {
       const { keys, characters } = keysOfTask(view, task, bounds);
       calls.push({ ...task, ...keys });

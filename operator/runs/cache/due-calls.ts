@@ -1,6 +1,6 @@
 // Tracks the due tasks of one run that use the result cache: their keys, the state of their lookups, and whether
 // another call has the same key.
-import { entryKeysOf, keysPerTurn, type CachedTask, type KeyedCall } from './call-keys.ts';
+import { entryKeysOf, maxKeysPerPass, type CachedTask, type KeyedCall } from './call-keys.ts';
 import type { Caller, SharedCalls } from './shared-calls.ts';
 
 export type WithKey = KeyedCall & { readonly key: string };
@@ -80,7 +80,7 @@ export class DueCalls {
     let keys = 0;
     for (const due of this.#calls.values()) {
       const { call } = due;
-      if (call.key === undefined || due.standing === 'Miss' || keys >= keysPerTurn) continue;
+      if (call.key === undefined || due.standing === 'Miss' || keys >= maxKeysPerPass) continue;
       due.standing = 'Asked';
       open.push({ ...call, key: call.key });
       keys += call.items?.length ?? 0;

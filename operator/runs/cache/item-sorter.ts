@@ -12,7 +12,7 @@ import { failureOfValue } from '#core/workflow/values/value-failure.ts';
 import { itemsOfMap } from '#core/workflow/values/value.ts';
 import { isPaused } from '../ports/paused-run.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
-import { keysOfItems, keysPerTurn } from './call-keys.ts';
+import { keysOfItems, maxKeysPerPass } from './call-keys.ts';
 import { isOfAll, questionsOf } from './find-hits.ts';
 import { usableEntries, wantsOf } from './usable-entries.ts';
 
@@ -165,5 +165,5 @@ export class ItemSorter {
 }
 
 function hasRoom({ keys, characters }: Round): boolean {
-  return keys < keysPerTurn && characters <= limits.publishedBytesPerCall;
+  return keys < maxKeysPerPass && characters <= limits.publishedBytesPerCall;
 }

@@ -5,7 +5,7 @@ import { listItems } from '#core/celery/list-parts.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { CacheStore, Kept } from '#io/cache/cache-store.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
-import { entryKeysOf, keysPerTurn, type KeyedCall } from './call-keys.ts';
+import { entryKeysOf, maxKeysPerPass, type KeyedCall } from './call-keys.ts';
 
 /** The entries for the success of a call: one, or one for each item of a chunk or batch. */
 export function entriesOf(
@@ -32,7 +32,7 @@ export async function keepEntries(store: CacheStore, all: readonly NewEntry[]): 
   // If a redelivered message produced two results, the run retains the first, and so does the cache.
   const entries = [...Map.groupBy(all, ({ key }) => key).values()].flatMap(([first]) => first ?? []);
   let [refused, evicted] = [0, 0];
-  for (const part of chunksOf(entries, keysPerTurn)) {
+  for (const part of chunksOf(entries, maxKeysPerPass)) {
     const kept = await store.keep(part);
     [refused, evicted] = [refused + kept.refused, evicted + kept.evicted];
   }

@@ -12,7 +12,7 @@ import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { joinFor } from '#core/workflow/publish/join.ts';
 import { valuesAboveOf } from '../ports/values-above.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
-import { keysPerTurn, type CachedTask } from './call-keys.ts';
+import { maxKeysPerPass, type CachedTask } from './call-keys.ts';
 
 /** A cache key, and the requirements of the task that would use its entry. */
 export interface Question {
@@ -68,7 +68,7 @@ export async function* usableEntries(
 ): AsyncGenerator<CacheEntry | undefined, undefined> {
   const checked = new Map<string, boolean>();
   for (let from = 0; from < questions.length;) {
-    const part = questions.slice(from, from + keysPerTurn);
+    const part = questions.slice(from, from + maxKeysPerPass);
     const asked = part.map(({ key, wants }) => ({ key, maxAgeMs: wants.maxAgeMs }));
     const entries = await cache.store.find(asked, identity.uid);
     const gone = await goneFolders(entries, checked, cache);

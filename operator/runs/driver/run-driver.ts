@@ -13,9 +13,9 @@ import { OutboxSender } from './outbox-sender.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import { isSameSettings, type RunSettings } from '../ports/run-settings.ts';
 import type { Shards } from '../ports/shards.ts';
-import type { Turn } from '../run/turn.ts';
+import type { PassOutcome } from '../run/turn.ts';
 import { runErrorOf, type RunError } from '../ports/run-error.ts';
-import { TurnPace, type NarrowTurns } from './turn-pace.ts';
+import { PassPacer, type NarrowRunActivity } from './turn-pace.ts';
 import { lossesTogether, noLosses, writeBack, type Losses } from '../recovery/write-back.ts';
 
 const shortestRetryMs = 100;
@@ -30,7 +30,7 @@ export interface Stopped {
 export interface RunDriverOptions {
   readonly run: LiveRun;
   readonly shards: Shards;
-  readonly ports: RunPorts & AlarmPorts & { readonly narrowTurns: NarrowTurns };
+  readonly ports: RunPorts & AlarmPorts & { readonly narrowRunActivity: NarrowRunActivity };
   /** Called when the run's status may have changed. */
   readonly onChange: () => void;
   readonly stopped?: Stopped | undefined;
@@ -52,7 +52,7 @@ export class RunDriver {
   #error: RunError | undefined;
   readonly #alarm: RunAlarm;
   readonly #sender: OutboxSender;
-  readonly #pace: TurnPace;
+  readonly #pace: PassPacer;
   readonly #options: RunDriverOptions;
   #released = false;
   #concluded = false;
@@ -70,7 +70,7 @@ export class RunDriver {
     this.losses = options.losses ?? noLosses;
     this.#alarm = new RunAlarm(this, options.ports);
     this.#sender = new OutboxSender(this, options.ports);
-    this.#pace = new TurnPace(options.ports);
+    this.#pace = new PassPacer(options.ports);
     if (options.recordsRoundsInStatus === true) this.run.statusRev = -1;
     this.run.supplies.work.onRoom = () => {
       this.schedule();
@@ -194,7 +194,7 @@ export class RunDriver {
     try {
       while (this.#mayGoOn()) {
         this.#scheduled = false;
-        await this.#turn();
+        await this.#runPass();
         if (this.#pace.rests(this.run.view.state.slots.length / slotBytes)) break;
       }
       if (!this.#mustStoreEnds || (await this.run.givenEnds.store())) await this.#conclude();
@@ -218,18 +218,18 @@ export class RunDriver {
     return this.#scheduled && !this.#isOver;
   }
 
-  async #turn(): Promise<void> {
+  async #runPass(): Promise<void> {
     const { shards } = this.#options;
     if (this.#alarm.suspension.isResumed) await this.#alarm.suspension.pursue();
-    this.run.outbox.beginTurn();
-    const turn = await this.run.turn(shards.fence(shardOf(this.run.key.run48)), this.#pace.size);
-    if (turn.did === 'Something') this.#scheduled = true;
-    if (turn.did === 'Refused') await this.#refused(turn);
-    if (turn.did === 'Lost') await this.#mend(turn.recovered, turn.isOfCache);
-    this.#sender.send({ wasWritten: 'wasWritten' in turn && turn.wasWritten });
+    this.run.outbox.beginPass();
+    const outcome = await this.run.turn(shards.fence(shardOf(this.run.key.run48)), this.#pace.size);
+    if (outcome.did === 'Something') this.#scheduled = true;
+    if (outcome.did === 'Refused') await this.#refused(outcome);
+    if (outcome.did === 'Lost') await this.#mend(outcome.recovered, outcome.isOfCache);
+    this.#sender.send({ wasWritten: 'wasWritten' in outcome && outcome.wasWritten });
   }
 
-  async #refused({ refusal }: Extract<Turn, { did: 'Refused' }>): Promise<void> {
+  async #refused({ refusal }: Extract<PassOutcome, { did: 'Refused' }>): Promise<void> {
     const { ports, shards } = this.#options;
     if (refusal === 'StaleFence') {
       if (!ports.isLeading()) return;

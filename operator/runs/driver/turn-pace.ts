@@ -1,7 +1,7 @@
 // Paces the passes of a run, so that wide runs (maps with thousands of tasks) batch their results and do not delay
 // narrow runs such as chains.
 import type { Clock } from '../ports/run-ports.ts';
-import { fullTurn, shortTurn, type TurnSize } from '../run/turn.ts';
+import { fullPass, shortPass, type PassSize } from '../run/turn.ts';
 
 const slotsPerRestMs = 5_000;
 const longestRestMs = 20;
@@ -16,7 +16,7 @@ const longestWorkMs = 1_000;
 const narrowForMs = 250;
 
 /** When any narrow run of an engine last had a pass. The pacers of all its runs share this. */
-export class NarrowTurns {
+export class NarrowRunActivity {
   lastMs = -Infinity;
 }
 
@@ -28,29 +28,29 @@ export class NarrowTurns {
  * A full pass occupies the operator, and then Redis, long enough to delay each step of a chain. So while narrow runs
  * are active, a wide run makes short passes.
  */
-export class TurnPace {
+export class PassPacer {
   readonly #clock: Clock;
-  readonly #narrow: NarrowTurns;
+  readonly #narrow: NarrowRunActivity;
   #isWide = false;
   #notBeforeMs = 0;
   #begunAtMs = Infinity;
 
-  constructor({ clock, narrowTurns }: { readonly clock: Clock; readonly narrowTurns: NarrowTurns }) {
+  constructor({ clock, narrowRunActivity }: { readonly clock: Clock; readonly narrowRunActivity: NarrowRunActivity }) {
     this.#clock = clock;
-    this.#narrow = narrowTurns;
+    this.#narrow = narrowRunActivity;
   }
 
   /** How much the run may do in a pass that begins now. */
-  get size(): TurnSize {
+  get size(): PassSize {
     const sinceMs = this.#clock.nowMs() - this.#narrow.lastMs;
-    return this.#isWide && sinceMs >= 0 && sinceMs < narrowForMs ? shortTurn : fullTurn;
+    return this.#isWide && sinceMs >= 0 && sinceMs < narrowForMs ? shortPass : fullPass;
   }
 
   /** Calls `pass` when the next pass may begin. For a narrow run that is immediately. */
-  begin(turn: () => void): void {
+  begin(pass: () => void): void {
     const work = (): void => {
       this.#begunAtMs = this.#clock.nowMs();
-      turn();
+      pass();
     };
     const restMs = this.#notBeforeMs - this.#clock.nowMs();
     // If the clock was set back, the pause would be too long, so it is skipped.
@@ -64,7 +64,7 @@ export class TurnPace {
     const nowMs = this.#clock.nowMs();
     this.#isWide = restMs > 0;
     if (!this.#isWide) this.#narrow.lastMs = nowMs;
-    this.#notBeforeMs = nowMs + (this.size === shortTurn ? Math.min(restMs, longestShortRestMs) : restMs);
+    this.#notBeforeMs = nowMs + (this.size === shortPass ? Math.min(restMs, longestShortRestMs) : restMs);
     return this.#isWide || nowMs - this.#begunAtMs >= longestWorkMs;
   }
 }

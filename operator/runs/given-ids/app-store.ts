@@ -1,7 +1,7 @@
 // Some Celery apps have their own result backend, which the operator cannot reach. This works out which queue's workers
 // can write results there for a run, and which of the run's tasks go to workers that cannot.
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
-import { isRoute, RoutesOfTurn, type Route, type Router } from '../ports/route.ts';
+import { isRoute, RouteCache, type Route, type Router } from '../ports/route.ts';
 
 interface Reach {
   readonly route: Route | undefined;
@@ -35,7 +35,7 @@ export class AppStore {
 
   #reach(): Reach {
     if (this.#known !== undefined) return this.#known;
-    const routes = new RoutesOfTurn(this.#router);
+    const routes = new RouteCache(this.#router);
     const tasks = this.#plan.steps.filter((step) => step.kind === 'Task');
     const all = tasks.map((task) => routes.find(task, { attempt: 0, lost: 0 }));
     const writing = all.map((found) => (isRoute(found) && found.hasOwnResults ? found : undefined));

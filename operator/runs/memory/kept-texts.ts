@@ -82,7 +82,7 @@ export class KeptTexts implements Holder, Kept {
   }
 
   /** Starts tracking which of the fetched texts the pass reads. */
-  beginTurn(): void {
+  beginPass(): void {
     for (const at of this.#fetched.keys()) this.#fetched.set(at, false);
   }
 

@@ -31,7 +31,7 @@ export class WorkRoom {
   #all = 0;
   /** The waiting requests by namespace, each in order of arrival. */
   readonly #waiting = new Map<string, Map<Worker, Waiting>>();
-  #turns = 0;
+  #sequence = 0;
 
   constructor(bounds: WorkBounds = { namespace: Infinity, all: Infinity }) {
     this.#bounds = bounds;
@@ -49,7 +49,7 @@ export class WorkRoom {
     this.leave(worker);
     const { namespace } = worker;
     const waiting = this.#waiting.get(namespace) ?? new Map<Worker, Waiting>();
-    this.#waiting.set(namespace, waiting.set(worker, { worker, length, turn: (this.#turns += 1) }));
+    this.#waiting.set(namespace, waiting.set(worker, { worker, length, turn: (this.#sequence += 1) }));
     this.#grant(worker);
     return this.#waiting.get(namespace)?.has(worker) !== true;
   }

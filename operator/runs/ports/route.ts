@@ -83,7 +83,7 @@ function askedQueue(step: TaskStep, { attempt, lost }: Pick<Slot, 'attempt' | 'l
 }
 
 /** Memoizes routes for the duration of one pass. */
-export class RoutesOfTurn {
+export class RouteCache {
   readonly #router: Router;
   readonly #known = new Map<string, Route | NoRoute>();
 

@@ -4,7 +4,7 @@ import type { Decision } from '#core/workflow/decide/decide.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { readSlot, type Slot } from '#core/workflow/state/slots.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
-import { isRoute, RoutesOfTurn, type Route, type Router } from './route.ts';
+import { isRoute, RouteCache, type Route, type Router } from './route.ts';
 
 /** Routes follow the current TaskQueues, so they may differ from those at the time of publishing. */
 export class RunRoutes {
@@ -15,19 +15,19 @@ export class RunRoutes {
   }
 
   /** Returns a cache for one pass, in which each route is looked up once. */
-  ofTurn(): RoutesOfTurn {
-    return new RoutesOfTurn(this.#router);
+  newCache(): RouteCache {
+    return new RouteCache(this.#router);
   }
 
   /** The route of a slot's task; undefined while there is none. */
-  find({ plan, state }: Pick<RunView, 'plan' | 'state'>, slot: number, routes = this.ofTurn()): Route | undefined {
+  find({ plan, state }: Pick<RunView, 'plan' | 'state'>, slot: number, routes = this.newCache()): Route | undefined {
     return routeOf(stepAt(plan, stepMemberOfSlot(state.maps, slot).step), readSlot(state.slots, slot), routes);
   }
 
   /** Why a slot's task has no route; undefined if it has one. */
   whyNone({ plan, state }: Pick<RunView, 'plan' | 'state'>, slot: number): string | undefined {
     const step = stepAt(plan, stepMemberOfSlot(state.maps, slot).step);
-    const found = step.kind === 'Task' ? this.ofTurn().find(step, readSlot(state.slots, slot)) : undefined;
+    const found = step.kind === 'Task' ? this.newCache().find(step, readSlot(state.slots, slot)) : undefined;
     return found === undefined || isRoute(found) ? undefined : found.message;
   }
 
@@ -35,14 +35,14 @@ export class RunRoutes {
    * The route of an attempt that a decision ended. It is found from the slot's previous bytes, because the slot may
    * already hold the next attempt, which may go to another queue.
    */
-  findLanded(plan: Plan, { state, before }: Decision, slot: number, routes: RoutesOfTurn): Route | undefined {
+  findLanded(plan: Plan, { state, before }: Decision, slot: number, routes: RouteCache): Route | undefined {
     const bytes = before.get(slot);
     if (bytes === undefined) return undefined;
     return routeOf(stepAt(plan, stepMemberOfSlot(state.maps, slot).step), readSlot(bytes, 0), routes);
   }
 }
 
-function routeOf(step: PlanStep, slot: Slot, routes: RoutesOfTurn): Route | undefined {
+function routeOf(step: PlanStep, slot: Slot, routes: RouteCache): Route | undefined {
   if (step.kind !== 'Task') return undefined;
   const found = routes.find(step, slot);
   return isRoute(found) ? found : undefined;

@@ -1,15 +1,15 @@
 import type { RunCache } from '../cache/run-cache.ts';
 import { recoveredWithout } from './data-loss.ts';
-import { isDone, type Turn } from './turn.ts';
+import { isDone, type PassOutcome } from './turn.ts';
 
 /**
  * Adjusts the outcome of a run's pass by what the result cache found: the run is rewritten if a cache hit has lost its
  * value, and gets another pass if lookups remain.
  */
-export function afterCache(run: Parameters<typeof recoveredWithout>[0], cache: RunCache, turn: Turn): Turn {
+export function afterCache(run: Parameters<typeof recoveredWithout>[0], cache: RunCache, outcome: PassOutcome): PassOutcome {
   const { runAgain, hasMore } = cache.takeFindings();
-  if (!isDone(turn)) return turn;
+  if (!isDone(outcome)) return outcome;
   const recovered = runAgain.size === 0 ? undefined : recoveredWithout(run, runAgain);
   if (recovered !== undefined) return { did: 'Lost', recovered, isOfCache: true };
-  return hasMore || runAgain.size > 0 ? { ...turn, did: 'Something' } : turn;
+  return hasMore || runAgain.size > 0 ? { ...outcome, did: 'Something' } : outcome;
 }

@@ -5,7 +5,7 @@ import { newRoundSlots, nextRoundAt } from '#core/workflow/recovery/new-round.ts
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { itemRound } from '#core/workflow/recovery/item-round.ts';
 import { countTasks } from '#core/workflow/status/summary.ts';
-import type { Turn } from './turn.ts';
+import type { PassOutcome } from './turn.ts';
 import type { RunMemory } from './run-memory.ts';
 import type { RunSettings } from '../ports/run-settings.ts';
 
@@ -31,7 +31,7 @@ export function askedChange(
  * The outcome of a pass that begins a round with `retryItems`, if one is requested. It takes precedence over
  * `askedChange`.
  */
-export function askedItemRound(settings: RunSettings, memory: RunMemory): Turn | undefined {
+export function askedItemRound(settings: RunSettings, memory: RunMemory): PassOutcome | undefined {
   if (settings.retryItems !== true || !mayTryAgain(settings, memory.view, memory.head)) return undefined;
   const run = itemRound(memory.view, memory.remembered, { nowTicks: memory.nowTicks, retried: settings.retryFailed });
   return { did: 'Lost', recovered: run && { run, sentAgain: 0, runAgain: 0, isAsked: true } };

@@ -4,13 +4,13 @@ import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { recoverValues, withWhatIsLeft } from '#core/workflow/recovery/recover-values.ts';
 import { recoveredRun, type RecoveredRun } from '#core/workflow/recovery/recover.ts';
 import type { RunMemory } from './run-memory.ts';
-import type { Turn } from './turn.ts';
+import type { PassOutcome } from './turn.ts';
 
 /** The outcome of a pass that recovers the run. Undefined if the store has lost nothing. */
 export function dataLossOf(
   { plan, head, known, nowTicks }: RunMemory,
   stored: StoredRun | undefined,
-): Turn | undefined {
+): PassOutcome | undefined {
   if (stored === undefined || isOlder(stored, head)) {
     return { did: 'Lost', recovered: recoveredRun(plan, withWhatIsLeft(known, stored), nowTicks) };
   }

@@ -16,7 +16,7 @@ import { askedChange, askedItemRound, mayTryAgain } from './asked-change.ts';
 import { isPaused } from '../ports/paused-run.ts';
 import { InFlight } from '../window/in-flight.ts';
 import { Inbox } from './inbox.ts';
-import { planTurn } from './plan-turn.ts';
+import { planPass } from './plan-turn.ts';
 import type { LiveRunOptions, LiveRunPorts } from './live-run-options.ts';
 import { isOlder, dataLossOf, recoveredWithout } from './data-loss.ts';
 import type { Outbox } from './outbox.ts';
@@ -30,7 +30,7 @@ import { RunsMemory } from '../memory/runs-memory.ts';
 import { storeFailures } from '../ports/stored-failure.ts';
 import { Supplies } from './supplies.ts';
 import { dueAttemptsOf, type Blocked } from '../window/due-attempts.ts';
-import { isDone, type Turn, type TurnSize } from './turn.ts';
+import { isDone, type PassOutcome, type PassSize } from './turn.ts';
 import { RunCache } from '../cache/run-cache.ts';
 import { afterCache } from './after-cache.ts';
 
@@ -193,13 +193,13 @@ export class LiveRun {
    * Runs one pass: decides on the observations, and writes the decision and the resulting messages in one call. Throws
    * what the store throws.
    */
-  async turn(fence: number, size: TurnSize): Promise<Turn> {
-    const turn = await this.supplies.around(() => this.#turn(fence, size));
+  async turn(fence: number, size: PassSize): Promise<PassOutcome> {
+    const outcome = await this.supplies.around(() => this.#runPass(fence, size));
     if (!this.supplies.areHere) this.#inFlight.letGo();
-    return this.cache === undefined ? turn : afterCache(this, this.cache, turn);
+    return this.cache === undefined ? outcome : afterCache(this, this.cache, outcome);
   }
 
-  async #turn(fence: number, size: TurnSize): Promise<Turn> {
+  async #runPass(fence: number, size: PassSize): Promise<PassOutcome> {
     const lost = this.#mayBeStale ? this.#takeRead(await this.#ports.store.read(this.key)) : undefined;
     if (lost !== undefined) return lost;
     const first = askedItemRound(this.settings, this.#memory) ?? this.cache?.survey();
@@ -223,9 +223,9 @@ export class LiveRun {
   }
 
   /** `withHits` is `seen` plus the cache hits. The hits are looked up again if the write fails. */
-  async #decide(fence: number, seen: readonly Observation[], size: TurnSize, withHits: typeof seen): Promise<Turn> {
+  async #decide(fence: number, seen: readonly Observation[], size: PassSize, withHits: typeof seen): Promise<PassOutcome> {
     this.taskReports.recordAll(seen, this.#memory.state);
-    const routes = this.#routes.ofTurn();
+    const routes = this.#routes.newCache();
     const decidedAtTicks = this.nowTicks;
     const decision = this.#memory.decide(withHits, this.key.run48, routes.retryOf, this.#groupsOf);
     this.#memory.learn(decision);
@@ -237,26 +237,26 @@ export class LiveRun {
     this.blocked = due.blocked;
     const granted = this.#inFlight.granted(due, this.inbox.hasFailure ? 0 : size.publishes);
     const input = { decision, due, granted, ledger: this.#memory.ledger };
-    const { changes, isEmpty, ...planned } = planTurn(this, input, this.#ports);
+    const { changes, isEmpty, ...planned } = planPass(this, input, this.#ports);
     this.#inFlight.keep(planned.awaitingTexts);
     this.#inFlight.giveBack(planned.notSent);
     this.supplies.need(planned.needs);
     if (this.cache !== undefined) await this.cache.settle(withHits, decision, planned.published);
-    let turn: Turn = { did: !this.inbox.isEmpty || decision.hasMore ? 'Something' : 'Nothing' };
+    let outcome: PassOutcome = { did: !this.inbox.isEmpty || decision.hasMore ? 'Something' : 'Nothing' };
     if (isEmpty) this.#mayBeStale = false;
     else {
       await storeFailures(planned.prerequisites, this.#ports);
       if (planned.givenIds.length > 0) await this.#ports.results.forget(planned.givenIds, { onlyEnded: true });
-      turn = await this.#write({ fence, rev: this.rev, ...changes }, seen);
+      outcome = await this.#write({ fence, rev: this.rev, ...changes }, seen);
       this.givenEnds.onRecorded(changes.records);
       const { before } = decision;
-      if (isDone(turn)) this.reported.report(this, { before, decidedAtTicks, ...changes, ...planned }, routeOf);
+      if (isDone(outcome)) this.reported.report(this, { before, decidedAtTicks, ...changes, ...planned }, routeOf);
     }
-    if (planned.runAgain.size === 0 || !isDone(turn)) return turn;
+    if (planned.runAgain.size === 0 || !isDone(outcome)) return outcome;
     return { did: 'Lost', recovered: recoveredWithout(this, planned.runAgain) };
   }
 
-  async #write(request: AdvanceRequest, seen: readonly Observation[]): Promise<Turn> {
+  async #write(request: AdvanceRequest, seen: readonly Observation[]): Promise<PassOutcome> {
     const answer = await this.#ports.store.advance(this.key, request);
     if (!answer.ok) return this.#refused(answer, seen);
     // After a cancel or a new round, the run is reloaded: both are rare, and change much at once.
@@ -267,7 +267,7 @@ export class LiveRun {
     return { did: 'Something', wasWritten: true };
   }
 
-  #refused(answer: Exclude<AdvanceAnswer, { ok: true }>, seen: readonly Observation[]): Turn {
+  #refused(answer: Exclude<AdvanceAnswer, { ok: true }>, seen: readonly Observation[]): PassOutcome {
     this.inbox.putBack(seen);
     const { refusal } = answer;
     // If data was lost, the results that were just received are written back as well, because nobody else has them. So
@@ -278,7 +278,7 @@ export class LiveRun {
   }
 
   /** Adopts what the store has. If data of the run was lost, returns the outcome that recovers it. */
-  #takeRead(stored: StoredRun | undefined): Turn | undefined {
+  #takeRead(stored: StoredRun | undefined): PassOutcome | undefined {
     const lost = dataLossOf(this.#memory, stored);
     if (stored !== undefined && !isOlder(stored, this.#memory.head)) this.adopt(stored);
     return lost;
@@ -293,7 +293,7 @@ export class LiveRun {
   }
 
   #countInFlight(): void {
-    const routes = this.#routes.ofTurn();
+    const routes = this.#routes.newCache();
     this.#inFlight.count(this.plan, this.#memory.state, (slot) => this.#routes.find(this.#memory, slot, routes)?.queue);
   }
 }

@@ -68,7 +68,7 @@ export class Outbox {
   }
 
   /** Call it before a pass, which may read the store. What was removed earlier will not be in the store's reply. */
-  beginTurn(): void {
+  beginPass(): void {
     this.#removed.clear();
   }
 

@@ -9,7 +9,7 @@ import { ledgerChanges } from '../window/ledger-changes.ts';
 import { publicationsOf, type PublicationPorts, type PublishingRun } from './publication.ts';
 
 /** What one pass of a run has to do. */
-export interface PlannedTurn {
+export interface PlannedPass {
   /** What the store is to write, all of it or nothing. */
   readonly changes: Pick<AdvanceRequest, 'records' | 'expansions' | 'ledger' | 'publishes'>;
   readonly isEmpty: boolean;
@@ -29,7 +29,7 @@ export interface PlannedTurn {
   readonly runAgain: ReadonlySet<number>;
 }
 
-export interface TurnInput {
+export interface PassInput {
   /** What follows from the observations. */
   readonly decision: Decision;
   readonly due: DueAttempts;
@@ -40,11 +40,11 @@ export interface TurnInput {
 }
 
 /** Builds the messages of the granted attempts, and the change of the run. */
-export function planTurn(
+export function planPass(
   run: PublishingRun,
-  { decision, due, granted, ledger }: TurnInput,
+  { decision, due, granted, ledger }: PassInput,
   ports: Omit<PublicationPorts, 'stranded'>,
-): PlannedTurn {
+): PlannedPass {
   const { newTag, storeClock } = ports;
   const built = publicationsOf(run, granted, { stranded: due.stranded, newTag, storeClock });
   const { publishes, unpublished, prerequisites, givenIds, fetch } = built;

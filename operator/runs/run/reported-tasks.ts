@@ -23,7 +23,7 @@ interface ReportedRun {
 }
 
 /** What one pass wrote. */
-interface WrittenTurn {
+interface WrittenPass {
   /** The previous bytes of each recorded slot. */
   readonly before: Decision['before'];
   /** When the decision was made. A short wait may be over before the store has replied. */
@@ -72,7 +72,7 @@ export class ReportedTasks {
   /** Records the telemetry of one pass. `routeOf` finds the route of an attempt that ended. */
   report(
     run: ReportedRun,
-    { before, decidedAtTicks, records, published }: WrittenTurn,
+    { before, decidedAtTicks, records, published }: WrittenPass,
     routeOf: (slot: number) => Route | undefined,
   ): void {
     if (!this.#isEnabled) return;

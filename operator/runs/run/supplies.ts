@@ -6,7 +6,7 @@ import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 import { HeavyWork } from '../memory/heavy-work.ts';
 import { partsByBytes } from '../memory/parts-by-bytes.ts';
 import type { RunMemory } from './run-memory.ts';
-import { isDone, type Turn } from './turn.ts';
+import { isDone, type PassOutcome } from './turn.ts';
 import type { WorkRoom } from '../memory/work-room.ts';
 
 export interface SuppliesOptions {
@@ -32,14 +32,14 @@ export class Supplies {
   }
 
   /** Runs a pass, and then fetches the texts that it requested with `need`. The next pass continues with them. */
-  async around(turn: () => Promise<Turn>): Promise<Turn> {
+  async around(pass: () => Promise<PassOutcome>): Promise<PassOutcome> {
     const { texts } = this.#options.memory;
     texts.count(true);
-    texts.beginTurn();
+    texts.beginPass();
     this.#needs = [];
     this.#areHere = false;
     try {
-      const done = await turn();
+      const done = await pass();
       if (this.#needs.length > 0) texts.leaveUnused();
       this.#areHere = isDone(done) && this.#needs.length > 0 && (await this.fetch(this.#needs));
       return this.#areHere ? { ...done, did: 'Something' } : done;

@@ -7,7 +7,7 @@ import type { RecoveredRun } from '#core/workflow/recovery/recover.ts';
 type Refusal = Exclude<AdvanceAnswer, { ok: true }>['refusal'];
 
 /** The outcome of one pass. The caller decides what to do about it. */
-export type Turn =
+export type PassOutcome =
   /** `wasWritten` means that the store acknowledged a change. Default: false. */
   | { readonly did: 'Nothing' | 'Something'; readonly wasWritten?: boolean }
   | { readonly did: 'Refused'; readonly refusal: Refusal }
@@ -18,15 +18,15 @@ export type Turn =
   | { readonly did: 'Lost'; readonly recovered: RecoveredRun | undefined; readonly isOfCache?: true };
 
 /** True when the pass was not refused and found no data loss, so that the run may continue from it. */
-export function isDone(turn: Turn): turn is Extract<Turn, { readonly did: 'Nothing' | 'Something' }> {
-  return turn.did === 'Nothing' || turn.did === 'Something';
+export function isDone(outcome: PassOutcome): outcome is Extract<PassOutcome, { readonly did: 'Nothing' | 'Something' }> {
+  return outcome.did === 'Nothing' || outcome.did === 'Something';
 }
 
 /** The limits of one pass. The remainder is done in the next. */
-export interface TurnSize {
+export interface PassSize {
   readonly observations: number;
   readonly publishes: number;
 }
 
-export const fullTurn: TurnSize = { observations: 1_000, publishes: limits.publishesPerCall };
-export const shortTurn: TurnSize = { observations: 250, publishes: 125 };
+export const fullPass: PassSize = { observations: 1_000, publishes: limits.publishesPerCall };
+export const shortPass: PassSize = { observations: 250, publishes: 125 };

@@ -7,7 +7,7 @@ import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { isInFlight, readSlot, slotStateAt } from '#core/workflow/state/slots.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
-import { isRoute, type NoRoute, type Route, type RoutesOfTurn } from '../ports/route.ts';
+import { isRoute, type NoRoute, type Route, type RouteCache } from '../ports/route.ts';
 import { usualPriority } from './window.ts';
 
 /** A due step without a route, and why it has none. */
@@ -44,7 +44,7 @@ export interface DueAttempts {
 }
 
 export interface DueAttemptsContext {
-  readonly routes: RoutesOfTurn;
+  readonly routes: RouteCache;
   readonly suspended: boolean;
   readonly maxParallel?: number | undefined;
 }
@@ -91,7 +91,7 @@ class DueAttemptList {
 function addNamed(
   list: DueAttemptList,
   view: RunView,
-  { at, routes }: { readonly at: number; readonly routes: RoutesOfTurn },
+  { at, routes }: { readonly at: number; readonly routes: RouteCache },
 ): void {
   const { state } = view;
   const position = stepMemberOfSlot(state.maps, at);
@@ -115,7 +115,7 @@ function addNamed(
 function addUnnamed(
   list: DueAttemptList,
   view: RunView,
-  { way, count, routes }: { readonly way: number; readonly count: number; readonly routes: RoutesOfTurn },
+  { way, count, routes }: { readonly way: number; readonly count: number; readonly routes: RouteCache },
 ): void {
   const { step: index, escalated } = stepOfWay(alikeOf(view.plan), way);
   const step = taskAt(view, index);

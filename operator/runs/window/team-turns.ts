@@ -2,15 +2,15 @@
 // equally among the runs of each team.
 import { shareFairly } from '#core/workflow/decide/share-window.ts';
 import { heldBy, type Bid, type Part, type Team } from './bid.ts';
-import { TurnRing } from './turn-ring.ts';
+import { RoundRobin } from './turn-ring.ts';
 
 /** Maximum number of teams, and of runs per team, that are compared at a time. The others are served later. */
 const MOST_COMPARED = 64;
 
 /** The runs that wait for permits, in round-robin order by team. */
-export class TeamTurns {
-  readonly #teams = new TurnRing<Team>();
-  readonly #bids = new Map<Team, TurnRing<Bid>>();
+export class FairScheduler {
+  readonly #teams = new RoundRobin<Team>();
+  readonly #bids = new Map<Team, RoundRobin<Bid>>();
 
   get isEmpty(): boolean {
     return this.#bids.size === 0;
@@ -19,7 +19,7 @@ export class TeamTurns {
   /** Adds a run. One that is already here keeps its position. */
   join(bid: Bid): void {
     const { team } = bid.part;
-    const bids = this.#bids.get(team) ?? new TurnRing<Bid>();
+    const bids = this.#bids.get(team) ?? new RoundRobin<Bid>();
     this.#bids.set(team, bids);
     this.#teams.join(team);
     bids.join(bid);

@@ -5,7 +5,7 @@
  * Serves every member once per round. A round admits at most one newcomer more than there were members when it began.
  * So every round ends, and no number of arrivals can starve an earlier member.
  */
-export class TurnRing<T> {
+export class RoundRobin<T> {
   /** The members that are still to be served in the current round, in order. */
   #now = new Set<T>();
   #next = new Set<T>();

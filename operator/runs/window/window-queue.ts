@@ -12,7 +12,7 @@ import { AheadMessages } from './ahead-messages.ts';
 import { heldBy, type Bid, type Part, type Team } from './bid.ts';
 import { RecentCount } from './recent-count.ts';
 import { TaskLengths } from './task-lengths.ts';
-import { TeamTurns } from './team-turns.ts';
+import { FairScheduler } from './team-turns.ts';
 
 /** All priorities, the most urgent first. */
 const priorities = [9, 8, 7, 6, 5, 4, 3, 2, 1, 0] as const;
@@ -35,7 +35,7 @@ interface Now {
 
 /** The backpressure state of one queue: how full it is, which runs wait, and which is served next. */
 export class WindowQueue {
-  readonly #turns = new Map<number, TeamTurns>();
+  readonly #schedulers = new Map<number, FairScheduler>();
   readonly #teams = new Map<string, Team>();
   readonly #ended = new RecentCount();
   readonly #endedLately = new RecentCount(SLOW_MS);
@@ -93,9 +93,9 @@ export class WindowQueue {
     this.#held += wanted - bid.wanted;
     bid.wanted = wanted;
     if (bid.allotted > wanted) this.#keep(bid, wanted);
-    const turns = this.#turnsOf(bid.priority);
-    if (bid.wanted > bid.allotted) turns.join(bid);
-    else turns.leave(bid);
+    const scheduler = this.#schedulerOf(bid.priority);
+    if (bid.wanted > bid.allotted) scheduler.join(bid);
+    else scheduler.leave(bid);
   }
 
   /** Grants the run its reserved permits, at most `maxCount`. */
@@ -158,12 +158,12 @@ export class WindowQueue {
     if (this.#held === 0) return [];
     const dealt: Bid[] = [];
     const room = (): number => roomOf(this.#facts({ slots, nowMs })) - this.#allotted;
-    const open = priorities.flatMap((priority) => this.#turns.get(priority) ?? []).filter((turns) => !turns.isEmpty);
+    const open = priorities.flatMap((priority) => this.#schedulers.get(priority) ?? []).filter((scheduler) => !scheduler.isEmpty);
     if (this.lines !== undefined) return this.#allocateKeyed(open, this.lines, { slots, nowMs });
-    for (const turns of open) {
+    for (const scheduler of open) {
       const permits = room();
       if (permits <= 0) break;
-      for (const [bid, share] of turns.share(permits)) dealt.push(this.#reserve(bid, share, nowMs));
+      for (const [bid, share] of scheduler.share(permits)) dealt.push(this.#reserve(bid, share, nowMs));
     }
     // Narrow runs need not wait until a wide one frees capacity. While nobody takes messages, as when all workers have
     // long tasks, only a fixed number may exceed the limit, however many runs there are.
@@ -187,7 +187,7 @@ export class WindowQueue {
       if (bid.allottedAtMs > beforeMs) break;
       if (untold.has(bid)) continue;
       this.#keep(bid, 0);
-      this.#turnsOf(bid.priority).leave(bid);
+      this.#schedulerOf(bid.priority).leave(bid);
     }
   }
 
@@ -195,12 +195,12 @@ export class WindowQueue {
    * When no more messages may be parked, each run still has a usual window of its own, while workers lack tasks that can
    * begin.
    */
-  #allocateKeyed(open: readonly TeamTurns[], keyedFacts: KeyedQueueLoad, now: Now): readonly Bid[] {
+  #allocateKeyed(open: readonly FairScheduler[], keyedFacts: KeyedQueueLoad, now: Now): readonly Bid[] {
     const [dealt, facts]: [Bid[], WindowFacts] = [[], this.#facts(now)];
     const share = (room: number, mayHave?: (part: Part) => boolean): void => {
-      for (const turns of open) {
+      for (const scheduler of open) {
         if (room <= this.#allotted) return;
-        for (const [bid, permits] of turns.share(room - this.#allotted, mayHave))
+        for (const [bid, permits] of scheduler.share(room - this.#allotted, mayHave))
           dealt.push(this.#reserve(bid, permits, now.nowMs));
       }
     };
@@ -251,7 +251,7 @@ export class WindowQueue {
 
   #reserve(bid: Bid, share: number, nowMs: number): Bid {
     this.#keep(bid, bid.allotted + share, nowMs);
-    if (bid.allotted === bid.wanted) this.#turnsOf(bid.priority).leave(bid);
+    if (bid.allotted === bid.wanted) this.#schedulerOf(bid.priority).leave(bid);
     return bid;
   }
 
@@ -267,9 +267,9 @@ export class WindowQueue {
     else this.#kept.add(bid);
   }
 
-  #turnsOf(priority: number): TeamTurns {
-    const turns = this.#turns.get(priority) ?? new TeamTurns();
-    this.#turns.set(priority, turns);
-    return turns;
+  #schedulerOf(priority: number): FairScheduler {
+    const scheduler = this.#schedulers.get(priority) ?? new FairScheduler();
+    this.#schedulers.set(priority, scheduler);
+    return scheduler;
   }
 }

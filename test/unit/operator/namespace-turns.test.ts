@@ -1,7 +1,7 @@
 import { setImmediate as tick } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { sparePermits } from '#core/base/namespace-turns.ts';
-import { CallTurns } from '#io/kube/call-turns.ts';
+import { CallLimiter } from '#io/kube/call-turns.ts';
 import { eventLoopSlice } from '#io/time-slice.ts';
 import { WorkQueue, type WorkQueueOptions } from '#operator/control/work-queue.ts';
 
@@ -39,7 +39,7 @@ test('passes that never wait still leave the thread to timers and sockets', asyn
 });
 
 test('a call to the API server does not wait for the calls about another namespace', async () => {
-  const [turns, made] = [new CallTurns(2), [] as string[]];
+  const [turns, made] = [new CallLimiter(2), [] as string[]];
   for (const key of keysOf('loud', 100)) void turns.run(`/api/v1/namespaces/${key}`, () => (made.push(key), never));
   await expect(turns.run('/api/v1/namespaces/quiet/a', () => Promise.reject(new Error('no')))).rejects.toThrow('no');
   expect(await turns.run('/api/v1/namespaces/quiet/b', () => Promise.resolve('answer'))).toBe('answer');
@@ -47,7 +47,7 @@ test('a call to the API server does not wait for the calls about another namespa
 });
 
 test('one namespace does not fill the queue of the API server, although places are free', async () => {
-  const [turns, made] = [new CallTurns(24), [] as string[]];
+  const [turns, made] = [new CallLimiter(24), [] as string[]];
   for (const key of [...keysOf('loud', 100), ...keysOf('other', 3)])
     void turns.run(`/api/v1/namespaces/${key}`, () => (made.push(key), never));
   await tick();

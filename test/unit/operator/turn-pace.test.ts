@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { NarrowTurns, TurnPace } from '#operator/runs/driver/turn-pace.ts';
-import { fullTurn, shortTurn } from '#operator/runs/run/turn.ts';
+import { NarrowRunActivity, PassPacer } from '#operator/runs/driver/turn-pace.ts';
+import { fullPass, shortPass } from '#operator/runs/run/turn.ts';
 import { HandClock, settle } from '../../support/hand-clock.ts';
 
 test.each([
@@ -11,7 +11,7 @@ test.each([
   [250_000, 20],
 ])('a run of %i slots rests for %i ms between turns', async (slots, restMs) => {
   const clock = new HandClock();
-  const pace = new TurnPace({ clock, narrowTurns: new NarrowTurns() });
+  const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
   const turnsMs: number[] = [];
   const beganMs = clock.nowMs();
   pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
@@ -25,7 +25,7 @@ test.each([
 
 test('a narrow run that always has more to do pauses once a second, so that its status is written', async () => {
   const clock = new HandClock();
-  const pace = new TurnPace({ clock, narrowTurns: new NarrowTurns() });
+  const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
   pace.begin(() => undefined);
   await settle(2);
   await clock.turn(999);
@@ -38,19 +38,19 @@ test('a narrow run that always has more to do pauses once a second, so that its 
 });
 
 test('a wide run takes short turns with short pauses while a narrow run is active, and only then', async () => {
-  const shared = { clock: new HandClock(), narrowTurns: new NarrowTurns() };
+  const shared = { clock: new HandClock(), narrowRunActivity: new NarrowRunActivity() };
   const { clock } = shared;
-  const [wide, narrow] = [new TurnPace(shared), new TurnPace(shared)];
+  const [wide, narrow] = [new PassPacer(shared), new PassPacer(shared)];
   wide.rests(100_000);
-  expect(wide.size).toBe(fullTurn);
+  expect(wide.size).toBe(fullPass);
   narrow.rests(10);
-  expect([wide.size, narrow.size]).toEqual([shortTurn, fullTurn]);
+  expect([wide.size, narrow.size]).toEqual([shortPass, fullPass]);
   wide.rests(100_000);
   const beganMs = clock.nowMs();
   let restedMs = 0;
   wide.begin(() => (restedMs = clock.nowMs() - beganMs));
   await clock.turn(249);
-  expect([restedMs, wide.size]).toEqual([10, shortTurn]);
+  expect([restedMs, wide.size]).toEqual([10, shortPass]);
   await clock.turn(1);
-  expect(wide.size).toBe(fullTurn);
+  expect(wide.size).toBe(fullPass);
 });

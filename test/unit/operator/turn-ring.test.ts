@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { TurnRing } from '#operator/runs/window/turn-ring.ts';
+import { RoundRobin } from '#operator/runs/window/turn-ring.ts';
 
-function ringOf(...all: readonly string[]): TurnRing<string> {
-  const ring = new TurnRing<string>();
+function ringOf(...all: readonly string[]): RoundRobin<string> {
+  const ring = new RoundRobin<string>();
   for (const one of all) ring.join(one);
   return ring;
 }
 
 /** Serves so many, one at a time, as they come. */
-function served(ring: TurnRing<string>, times: number): string {
+function served(ring: RoundRobin<string>, times: number): string {
   return Array.from({ length: times }, () => {
     const [one = '-'] = ring.first(1);
     ring.serve(one);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { WriteTurns } from '#operator/controllers/workflow/write-turns.ts';
+import { WriteRateLimiter } from '#operator/controllers/workflow/write-turns.ts';
 
 test('as many as a second allows pass at once, the others wait for their turns in the order of asking', () => {
-  const turns = new WriteTurns(5);
+  const turns = new WriteRateLimiter(5);
   const waits = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].map((who) => turns.waitMs(who, 10_000));
   expect(waits).toEqual([0, 0, 0, 0, 0, 0, 200, 400]);
   expect([turns.waitMs('h', 10_100), turns.waitMs('g', 10_100)]).toEqual([300, 100]);
@@ -10,7 +10,7 @@ test('as many as a second allows pass at once, the others wait for their turns i
 });
 
 test('a turn is for one write: who writes again asks again', () => {
-  const turns = new WriteTurns(1);
+  const turns = new WriteRateLimiter(1);
   const written = Array.from({ length: 600 }, (_, second) =>
     ['a', 'b', 'c'].filter((who) => turns.waitMs(who, second * 1_000) === 0),
   );

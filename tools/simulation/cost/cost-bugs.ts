@@ -1,4 +1,4 @@
-import { RecordTurns } from '#io/attempts/record-turns.ts';
+import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import { CostFolder } from '#operator/cost/cost-folder.ts';
 import { CostWriter } from '#operator/cost/cost-writer.ts';
 import { AttemptEventBatcher } from '#worker/runtime/note-batches.ts';
@@ -42,8 +42,8 @@ function bookedAgain(): () => void {
 }
 
 function notesDropped(): () => void {
-  return replaced(RecordTurns.prototype, 'take', (real) => {
-    return async function (this: RecordTurns) {
+  return replaced(AttemptEventReader.prototype, 'take', (real) => {
+    return async function (this: AttemptEventReader) {
       const turn = await real.call(this);
       return turn.isRepeated ? { ...turn, batches: [] } : turn;
     };
@@ -51,8 +51,8 @@ function notesDropped(): () => void {
 }
 
 function accountsLost(): () => void {
-  return replaced(RecordTurns.prototype, 'finish', (real) => {
-    return async function (this: RecordTurns, turn, progress, writes) {
+  return replaced(AttemptEventReader.prototype, 'finish', (real) => {
+    return async function (this: AttemptEventReader, turn, progress, writes) {
       const sums = writes.filter(([, key]) => !String(key).endsWith(':pods'));
       return real.call(this, turn, progress, turn.isRepeated ? sums : writes);
     };

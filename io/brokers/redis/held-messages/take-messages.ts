@@ -91,7 +91,7 @@ export class RedisClaims {
   queues: readonly string[];
   /** The weight of each queue, as the latest claim found it. Default: 1. */
   weights: ReadonlyMap<string, number> = new Map();
-  #turn = 0;
+  #firstQueueIndex = 0;
   /** The script's argument `worker`. */
   readonly #worker: string;
 
@@ -116,7 +116,7 @@ export class RedisClaims {
   /** Returns undefined while this pod is cordoned. Throws `BrokerUnavailable`. */
   async claimMessages(claim: Claim): Promise<Claimed | undefined> {
     const { client, keys, lists, incarnation } = this.#options;
-    const queues = this.#inTurn();
+    const queues = this.#inClaimOrder();
     void lists.learn(queues);
     const steps = listEndings(lists.separators(queues));
     const request = JSON.stringify({ ...claim, queues, steps, nowMs: Date.now() });
@@ -125,7 +125,7 @@ export class RedisClaims {
     const facts = JSON.parse(String(answer[0])) as Facts;
     if (facts.rests) return undefined;
     this.weights = new Map(facts.weights?.map(({ queue, weight }) => [queue, weight]));
-    if (answer.length > 1) this.#turn = (this.#turn + 1) % queues.length;
+    if (answer.length > 1) this.#firstQueueIndex = (this.#firstQueueIndex + 1) % queues.length;
     const head = tagHead(incarnation);
     const deliveries: Delivery[] = [];
     for (let at = 1; at < answer.length; at += 2) {
@@ -139,7 +139,7 @@ export class RedisClaims {
     return claimedOf(deliveries, facts);
   }
 
-  #inTurn(): readonly string[] {
+  #inClaimOrder(): readonly string[] {
     const { queues, weights } = this;
     if (weights.size > 0)
       return inWeightedOrder(
@@ -147,7 +147,7 @@ export class RedisClaims {
         (queue) => weights.get(queue) ?? 1,
         () => processTimers.chance(),
       );
-    return [...queues.slice(this.#turn), ...queues.slice(0, this.#turn)];
+    return [...queues.slice(this.#firstQueueIndex), ...queues.slice(0, this.#firstQueueIndex)];
   }
 }
 
