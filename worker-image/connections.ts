@@ -17,10 +17,10 @@ import { systemClock } from '#io/system-clock.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { RESULT_EXPIRES_SECONDS, RedisResultStore } from '#io/results/redis/redis-result-store.ts';
-import type { JoinBooks } from '#io/values/join-books.ts';
+import type { JoinCounter } from '#io/values/join-books.ts';
 import { openValueStore } from '#io/values/open-value-store.ts';
 import { RedisStepClaims } from '#io/sent-canvases/redis/redis-step-claims.ts';
-import { RedisJoinBooks } from '#io/values/redis/redis-join-books.ts';
+import { RedisJoinCounter } from '#io/values/redis/redis-join-books.ts';
 import type { ValueStore } from '#io/values/value-store.ts';
 import type { Config } from './config.ts';
 import { whenLockedOut } from './locked-out.ts';
@@ -35,7 +35,7 @@ export interface Connections {
   readonly findLost: WorkerBroker['findLost'];
   readonly results: RedisResultStore;
   readonly values: ValueStore | undefined;
-  readonly joins: JoinBooks;
+  readonly joins: JoinCounter;
   readonly chords: RedisChordCounter;
   readonly claims: RedisStepClaims;
   readonly askWhereKnown: AskWhereKnown;
@@ -85,7 +85,7 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
     findLost,
     results,
     values: values?.store,
-    joins: new RedisJoinBooks(resultsClient, resultPrefix),
+    joins: new RedisJoinCounter(resultsClient, resultPrefix),
     chords: new RedisChordCounter(resultsClient, resultPrefix),
     claims: new RedisStepClaims(resultsClient, resultPrefix),
     askWhereKnown: (asked) => askWhereKnown(client, prefix, { ...asked, podUid }),

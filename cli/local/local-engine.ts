@@ -6,7 +6,7 @@ import type { Destination } from '#core/workflow/state/destination.ts';
 import { MemoryChordCounter } from '#io/results/memory/memory-chord-counter.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
-import { MemoryJoinBooks } from '#io/values/memory/memory-join-books.ts';
+import { MemoryJoinCounter } from '#io/values/memory/memory-join-books.ts';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
 import { RunEngine } from '#operator/runs/run-engine.ts';
 import type { Clock, RunLog } from '#operator/runs/ports/run-ports.ts';
@@ -37,7 +37,7 @@ export interface LocalEngine {
   readonly chords: MemoryChordCounter;
   readonly results: MemoryResultStore;
   readonly values: MemoryValueStore;
-  readonly joins: MemoryJoinBooks;
+  readonly joins: MemoryJoinCounter;
 }
 
 export async function openLocalEngine(options: LocalEngineOptions): Promise<LocalEngine> {
@@ -72,6 +72,6 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Loca
     ...(sweepEveryMs === undefined ? {} : { sweepEveryMs }),
   });
   await engine.open();
-  const [values, joins] = [new MemoryValueStore(cache.values), new MemoryJoinBooks(store)];
+  const [values, joins] = [new MemoryValueStore(cache.values), new MemoryJoinCounter(store)];
   return { engine, broker, results, chords: new MemoryChordCounter(), values, joins };
 }

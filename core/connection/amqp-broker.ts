@@ -77,7 +77,7 @@ function parseAllowed<T extends { readonly host: string; readonly port: number }
  * message. Characters with a meaning in Redis patterns are escaped. The launcher of Celery pods does the same
  * (`servers.ts`).
  */
-export function booksPrefix(resultKeyPrefix: string, { vhost }: Pick<AmqpAddress, 'vhost'>): string {
+export function inFlightKeyPrefix(resultKeyPrefix: string, { vhost }: Pick<AmqpAddress, 'vhost'>): string {
   const escaped = vhost.replace(/[%\s?[\]\\^\p{Cc}]/gu, encodeURIComponent).replaceAll('*', '%2A');
   return `${resultKeyPrefix}arp:amqp:${escaped}:`;
 }

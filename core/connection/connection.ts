@@ -4,7 +4,7 @@ import { fail, ok, type Result } from '#core/base/result.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { allowAddress } from './allowed-hosts.ts';
 import type { AmqpAddress } from './amqp-address.ts';
-import { booksPrefix, parseAmqpBroker, type AmqpBroker } from './amqp-broker.ts';
+import { inFlightKeyPrefix, parseAmqpBroker, type AmqpBroker } from './amqp-broker.ts';
 import type { ManagementAddress } from './management-address.ts';
 import { parsePriorityLists } from './priority-lists.ts';
 import { parseRedisAddress, type RedisAddress } from './redis-address.ts';
@@ -135,7 +135,7 @@ function parseAmqpConnection(
     return refuse('results', 'is missing; RabbitMQ keeps no results, so give the URL of a Redis: redis://host:6379/0');
   const parsed = parseRest(data, { broker: results, results, operatorBroker: operatorResults, operatorResults });
   if (!parsed.ok) return parsed;
-  return ok({ ...parsed.value, ...amqp, keyPrefix: booksPrefix(parsed.value.resultKeyPrefix, amqp.amqp) });
+  return ok({ ...parsed.value, ...amqp, keyPrefix: inFlightKeyPrefix(parsed.value.resultKeyPrefix, amqp.amqp) });
 }
 
 type AddressKey = 'broker' | 'results' | 'operatorBroker' | 'operatorResults';

@@ -16,7 +16,7 @@ export interface SeenPod extends PodSize {
   readonly hasWorked: boolean;
 }
 
-export interface IdleBooks {
+export interface IdleChargeContext {
   readonly charges: Charges;
   /** All attempt events that were written before this time have been charged. */
   readonly nowMs: number;
@@ -44,24 +44,24 @@ const eventWrittenWithinMs = 500;
  * Charges the idle time of pods, up to the point before which no later task can claim it. `accounts` must have all pods
  * of a pool whose holds have changed. In the result, an account that is no longer needed is undefined.
  */
-export function bookIdle(
+export function chargeIdleTime(
   accounts: ReadonlyMap<string, PodAccount>,
-  books: IdleBooks,
+  context: IdleChargeContext,
 ): ReadonlyMap<string, PodAccount | undefined> {
   const next = new Map<string, PodAccount | undefined>();
   const idle: CheckedPod[] = [];
   for (const [name, stored] of accounts) {
-    const each = checkPod(name, stored, books);
+    const each = checkPod(name, stored, context);
     const { account, goneAtMs } = each;
     if (account.slots === 0) {
-      if (books.nowMs - stored.seenAtMs > costLimits.closedKeptMs) next.set(name, undefined);
-    } else if (goneAtMs < books.nowMs) next.set(name, closed(each, books));
+      if (context.nowMs - stored.seenAtMs > costLimits.closedKeptMs) next.set(name, undefined);
+    } else if (goneAtMs < context.nowMs) next.set(name, closed(each, context));
     else if (each.isIdle) idle.push(each);
     else next.set(name, account);
   }
   for (const [pool, own] of Map.groupBy(idle, ({ account }) => account.pool)) {
-    const holds = assignHolds(own, books.holdsOf(pool));
-    for (const each of own) next.set(each.name, settled(each, holds.get(each.name), books));
+    const holds = assignHolds(own, context.holdsOf(pool));
+    for (const each of own) next.set(each.name, settled(each, holds.get(each.name), context));
   }
   return next;
 }
@@ -70,7 +70,7 @@ export function bookIdle(
  * Records until when the operator has seen the pod. If the next operator does not find the pod, its time is counted
  * until then.
  */
-export function withSight(name: string, account: PodAccount, { podNamed, nowMs }: IdleBooks): PodAccount {
+export function withSight(name: string, account: PodAccount, { podNamed, nowMs }: IdleChargeContext): PodAccount {
   const pod = podNamed(name);
   return pod === undefined ? account : { ...account, seenAtMs: Math.min(nowMs, pod.endedAtMs ?? nowMs) };
 }
@@ -86,7 +86,7 @@ interface CheckedPod {
   readonly isIdle: boolean;
 }
 
-function checkPod(name: string, stored: PodAccount, { podNamed, nowMs, overflowedAtMs }: IdleBooks): CheckedPod {
+function checkPod(name: string, stored: PodAccount, { podNamed, nowMs, overflowedAtMs }: IdleChargeContext): CheckedPod {
   const pod = podNamed(name);
   const account = { ...stored, unknownUntilMs: Math.max(stored.unknownUntilMs, overflowedAtMs), seenAtMs: nowMs };
   // The pod was deleted while no operator was watching, so its time is counted until it was last seen.
@@ -98,15 +98,15 @@ function checkPod(name: string, stored: PodAccount, { podNamed, nowMs, overflowe
 }
 
 /** Closes the account of a pod that has ended. The time after its last event is unknown if a task was running then. */
-function closed({ account, goneAtMs, isMute }: CheckedPod, { charges }: IdleBooks): PodAccount {
+function closed({ account, goneAtMs, isMute }: CheckedPod, { charges }: IdleChargeContext): PodAccount {
   const booking = new Booking(account, charges);
   if (account.running > 0 || isMute) booking.account.unknownUntilMs = goneAtMs;
   booking.idleUntil(goneAtMs);
   return { ...booking.account, slots: 0, gpus: 0, heldFor: undefined };
 }
 
-function settled({ account, isMute }: CheckedPod, heldFor: Hold | undefined, books: IdleBooks): PodAccount {
-  const { charges, nowMs, isLive } = books;
+function settled({ account, isMute }: CheckedPod, heldFor: Hold | undefined, context: IdleChargeContext): PodAccount {
+  const { charges, nowMs, isLive } = context;
   const { lastRun } = account;
   const booking = new Booking(account, charges);
   const mayBeClaimed = lastRun === undefined || (lastRun !== '' && isLive(lastRun));

@@ -18,7 +18,7 @@ export interface PodWork {
   readonly ended: readonly EndedAttempt[];
 }
 
-export interface Books {
+export interface WorkChargeContext {
   readonly charges: Charges;
   readonly nowMs: number;
   /** Returns when a run started, or undefined if the operator does not know the run. */
@@ -32,8 +32,8 @@ const skewMs = 5_000;
  * Charges the attempts of one pod. Running attempts are charged up to the worker's last report. After a gap in the
  * events, they are not charged further until they end or a snapshot confirms them.
  */
-export function bookWork(before: PodAccount, work: PodWork, books: Books): PodAccount {
-  const { charges, nowMs } = books;
+export function chargeWork(before: PodAccount, work: PodWork, context: WorkChargeContext): PodAccount {
+  const { charges, nowMs } = context;
   const { running, ended } = work;
   const { batches, gapEndMs, sureAtMs, ...heard } = checkBatchSequence(work.before, work.batches, before.doubtedAtMs);
   const last = batches.at(-1);
@@ -68,7 +68,7 @@ export function bookWork(before: PodAccount, work: PodWork, books: Books): PodAc
     { ...before, shiftMs, unknownUntilMs, doubtedAtMs, seenAtMs, running: running.length },
     charges,
   );
-  booking.work(spans, books.startOfRun);
+  booking.work(spans, context.startOfRun);
   return booking.account;
 }
 

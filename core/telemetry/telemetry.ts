@@ -36,7 +36,7 @@ export interface Telemetry {
   /** A part of the attempt record was read, in which `gaps` gaps were found. */
   recordRead(namespace: string, gaps: number): void;
   /** The time of pods was charged. Each millisecond is reported once. */
-  costBooked(namespace: string, charges: Charges): void;
+  costCharged(namespace: string, charges: Charges): void;
   cacheUsed(namespace: string, use: CacheUse): void;
   /** The status of a Workflow was written. `earlier` is the status that it replaced, if any. */
   statusWritten(namespace: string, status: WorkflowStatus, earlier: WorkflowStatus | undefined): void;
@@ -75,7 +75,7 @@ export const noTelemetry: Telemetry = {
   taskRan: ignored,
   attemptsEnded: ignored,
   recordRead: ignored,
-  costBooked: ignored,
+  costCharged: ignored,
   cacheUsed: ignored,
   statusWritten: ignored,
   depthsRead: ignored,

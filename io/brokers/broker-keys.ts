@@ -100,12 +100,12 @@ export class BrokerKeys {
   }
 
   /** The names of all Celery workers' unacked sets (`CeleryBook`), each with its worker's latest report. */
-  get books(): string {
+  get unackedSets(): string {
     return `${this.#prefix}arp:books`;
   }
 
   /** The two keys that a Celery worker in a pool uses instead of kombu's shared `unacked` and `unacked_index`. */
-  book(name: string): Book {
+  unackedSet(name: string): InFlightRecord {
     return { unacked: `${this.unacked}:${name}`, unackedIndex: `${this.unackedIndex}:${name}` };
   }
 
@@ -222,8 +222,8 @@ export class BrokerKeys {
    * The tags of running tasks that were acknowledged early, and so have left the in-flight record with this full key.
    * Has a TTL.
    */
-  earlyTags(book: string): string {
-    return `${this.#prefix}arp:early:${book}`;
+  earlyTags(unackedSet: string): string {
+    return `${this.#prefix}arp:early:${unackedSet}`;
   }
 
   /** The key prefix for the Celery beats of pools. The name of the app follows (`redis/read-beat.ts`). */
@@ -273,7 +273,7 @@ export class BrokerKeys {
 }
 
 /** The two Redis keys that record which messages workers have claimed and not yet acknowledged. */
-export interface Book {
+export interface InFlightRecord {
   readonly unacked: string;
   readonly unackedIndex: string;
 }

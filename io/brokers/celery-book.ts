@@ -5,7 +5,7 @@
  * The in-flight messages of one start of a Celery worker's container. The launcher (`python/`) gives each start its own
  * Redis keys for them, so that the operator knows exactly what a lost pod held.
  */
-export interface CeleryBook {
+export interface UnackedSet {
   /** `<cluster>:<namespace>:<pool>:<podUID>.<n>`, as in the list of all unacked sets. */
   readonly name: string;
   /** The UID of the pool's namespace; empty if the pod was not configured with it. */
@@ -17,7 +17,7 @@ export interface CeleryBook {
 
 const shape = /^([^:]*):[^:]*:[^:]*:([^:.]+)\.(\d+)$/;
 
-export function parseBook(name: string): CeleryBook | undefined {
+export function parseUnackedSet(name: string): UnackedSet | undefined {
   const [, cluster, podUid, n] = shape.exec(name) ?? [];
   return cluster === undefined || podUid === undefined ? undefined : { name, cluster, podUid, n: Number(n) };
 }
@@ -34,8 +34,8 @@ const ABANDONED_SECONDS = 600;
  *
  * `secondsSinceReport` is undefined if the worker has never reported.
  */
-export function isOwnBook(name: string, own: string | undefined, silentSeconds: number | undefined): boolean {
-  const cluster = parseBook(name)?.cluster;
+export function ownsUnackedSet(name: string, own: string | undefined, silentSeconds: number | undefined): boolean {
+  const cluster = parseUnackedSet(name)?.cluster;
   if (cluster === undefined) return false;
   return cluster === '' || cluster === own || (silentSeconds ?? 0) > ABANDONED_SECONDS;
 }

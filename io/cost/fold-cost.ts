@@ -1,8 +1,8 @@
 // Cost accounting within one pass of the attempt aggregator: charges the slot and GPU time of pods to runs and pools,
 // and returns the Redis commands that update the totals. The pass commits them together with its other writes.
 import { keptLimits } from '#core/attempts/fold/kept-limits.ts';
-import { bookIdle, withSight, type IdleBooks } from '#core/cost/book-idle.ts';
-import { bookWork, type Books, type PodWork } from '#core/cost/book-work.ts';
+import { chargeIdleTime, withSight, type IdleChargeContext } from '#core/cost/book-idle.ts';
+import { chargeWork, type WorkChargeContext, type PodWork } from '#core/cost/book-work.ts';
 import { addPoolUse, Charges, emptyPoolUse } from '#core/cost/charges.ts';
 import { costLimits, dayMs, dayOf } from '#core/cost/cost-limits.ts';
 import { openAccount, type PodAccount } from '#core/cost/pod-account.ts';
@@ -12,7 +12,7 @@ import type { ScriptArgument } from '../redis/redis-script.ts';
 import type { KeptCosts } from './kept-costs.ts';
 
 /** What the operator knows about the pods and runs of one namespace. */
-export interface CostSurroundings extends Omit<IdleBooks & Books, 'charges' | 'nowMs'> {
+export interface CostSurroundings extends Omit<IdleChargeContext & WorkChargeContext, 'charges' | 'nowMs'> {
   readonly kept: KeptCosts;
   /** The pods whose idle time is to be charged. With `isAll`, that of every pod with an account is charged too. */
   readonly idle?: { readonly pods: readonly string[]; readonly isAll: boolean } | undefined;
@@ -43,7 +43,7 @@ export async function foldCost(
   { nowMs, maxAgeMs, writes }: Omit<PassState, 'charges'>,
 ): Promise<FoldedCost> {
   const charges = new Charges();
-  const accounts = await bookPods({ ...around, charges, nowMs }, works);
+  const accounts = await chargePods({ ...around, charges, nowMs }, works);
   const key = around.kept.keyOf('pods');
   const [kept, dropped] = [[] as string[], [] as string[]];
   for (const [pod, account] of accounts) {
@@ -56,20 +56,20 @@ export async function foldCost(
   return { charges, runs, accounts, idle: around.idle };
 }
 
-async function bookPods(
-  books: CostSurroundings & IdleBooks & Books,
+async function chargePods(
+  context: CostSurroundings & IdleChargeContext & WorkChargeContext,
   works: ReadonlyMap<string, PodWork>,
 ): Promise<ReadonlyMap<string, PodAccount | undefined>> {
-  const { kept, idle: { pods, isAll } = { pods: [], isAll: false } } = books;
+  const { kept, idle: { pods, isAll } = { pods: [], isAll: false } } = context;
   const stored = await kept.accounts(isAll ? undefined : [...new Set([...works.keys(), ...pods])]);
   const changed = new Map<string, PodAccount | undefined>();
   const accountOf = (name: string): PodAccount => {
-    const pod = books.podNamed(name);
+    const pod = context.podNamed(name);
     return changed.get(name) ?? stored.get(name) ?? openAccount(pod ?? unknownPod, pod?.sinceMs ?? 0);
   };
-  for (const [name, work] of works) changed.set(name, withSight(name, bookWork(accountOf(name), work, books), books));
+  for (const [name, work] of works) changed.set(name, withSight(name, chargeWork(accountOf(name), work, context), context));
   const idleCandidates = isAll ? [...stored.keys(), ...pods] : pods;
-  for (const [name, account] of bookIdle(new Map(idleCandidates.map((name) => [name, accountOf(name)])), books))
+  for (const [name, account] of chargeIdleTime(new Map(idleCandidates.map((name) => [name, accountOf(name)])), context))
     changed.set(name, account);
   return changed;
 }

@@ -6,7 +6,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import type { KeptCosts } from './kept-costs.ts';
 
 /** A run's last attempt events are charged within this time after its end. */
-export const bookedWithinMs = 3_000;
+export const costSettlesWithinMs = 3_000;
 
 /** Adds the current costs to the summaries of runs from the history. */
 export async function pastWithCosts<Run extends { readonly summary: PastSummary }>(
@@ -31,7 +31,7 @@ export async function objectlessWithCosts<Run extends Workflow>(
     const cost = costs.get(status.run ?? '');
     const numbers = cost !== undefined && isWorthShowing(cost) ? showRunCost(cost) : undefined;
     if (numbers === undefined && status.cost?.settled !== false) return run;
-    const settled = Date.now() - Date.parse(status.finishedAt ?? '') >= bookedWithinMs;
+    const settled = Date.now() - Date.parse(status.finishedAt ?? '') >= costSettlesWithinMs;
     return { ...run, status: { ...status, cost: { ...(numbers ?? status.cost), settled } } };
   });
 }

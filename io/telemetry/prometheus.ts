@@ -127,7 +127,7 @@ export class PrometheusMetrics implements Telemetry {
     this.#count('arpeggio_task_record_gaps_total', { namespace }, gaps);
   }
 
-  costBooked(namespace: string, charges: Charges): void {
+  costCharged(namespace: string, charges: Charges): void {
     for (const [pool, { slots, gpus }] of charges.pools) {
       const hasGpus = costParts.some((part) => gpus[part] > 0);
       for (const part of pool === '' ? [] : costParts) {

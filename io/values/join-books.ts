@@ -4,7 +4,7 @@
 import type { JsonText } from '#core/base/json-text.ts';
 
 /** Both methods throw if the run's Redis is unreachable. */
-export interface JoinBooks {
+export interface JoinCounter {
   /**
    * Counts the result of a member of a join (`core/celery/join-header.ts`). Resolves to the bytes of those that were
    * counted before it. A member that runs again is counted only once.

@@ -5,7 +5,7 @@ import type { Timers } from '#core/base/timers.ts';
 import type { Connection } from '#core/connection/connection.ts';
 import type { IdentitySource } from '#core/connection/pod-identity.ts';
 import type { ObjectStoreAccount } from '#core/connection/value-address.ts';
-import { BookedValueStore, ValueBooks } from './redis/value-books.ts';
+import { IndexedValueStore, ValueIndex } from './redis/value-books.ts';
 import { S3ValueStore } from './s3/s3-value-store.ts';
 import { TemporaryKeys } from './s3/temporary-keys.ts';
 import type { ValueStore } from './value-store.ts';
@@ -36,12 +36,12 @@ export function openValueStore(inputs: ValueStoreInputs): OpenValueStore | undef
   const { connection, mountPath, redis, accountNow } = inputs;
   const { values: address, ca, resultKeyPrefix } = connection;
   if (address === undefined) return undefined;
-  const books = new ValueBooks(redis, resultKeyPrefix);
+  const index = new ValueIndex(redis, resultKeyPrefix);
   if (!('claim' in address)) {
     const store = new S3ValueStore({ address, ca, accountNow, identity: new TemporaryKeys(inputs.identity) });
-    return { store: new BookedValueStore(store, books), close: () => undefined };
+    return { store: new IndexedValueStore(store, index), close: () => undefined };
   }
   const store = new VolumeValueStore({ address, mountPath });
-  const close = sweepVolume({ ...inputs, store, books });
-  return { store: new BookedValueStore(reportedVolume(store, books), books), close };
+  const close = sweepVolume({ ...inputs, store, books: index });
+  return { store: new IndexedValueStore(reportedVolume(store, index), index), close };
 }

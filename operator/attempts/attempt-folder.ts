@@ -100,7 +100,7 @@ export class AttemptFolder {
       namespaceOf: (batch) => this.#namespaceOf(batch),
       open: (namespace) => this.#open(namespace, users),
     });
-    this.#costs.booked({ costs, gaps }, due.nowMs);
+    this.#costs.onCharged({ costs, gaps }, due.nowMs);
     for (const [namespace, byName] of ended) {
       this.#deserted.delete(namespace);
       for (const [task, attempts] of byName) telemetry?.attemptsEnded(namespace, task, attempts);

@@ -101,7 +101,7 @@ export class CostFolder {
   }
 
   /** Applies what Redis has confirmed of a pass that began at `nowMs`. */
-  booked({ costs, gaps }: Pick<AggregationPassResult, 'costs' | 'gaps'>, nowMs: number): void {
+  onCharged({ costs, gaps }: Pick<AggregationPassResult, 'costs' | 'gaps'>, nowMs: number): void {
     const { runCosts, telemetry } = this.#deps;
     this.#overflowedAtMs = gaps.find(({ cause }) => cause === 'Overflow')?.untilMs ?? this.#overflowedAtMs;
     for (const [namespace, folded] of costs) {
@@ -110,7 +110,7 @@ export class CostFolder {
       this.#rounds.set(namespace, { atMs: isAll ? nowMs : atMs, isActive: !isAll });
       this.#updatePods(namespace, folded, nowMs);
       runCosts.recordCosts(namespace, folded.runs);
-      telemetry?.costBooked(namespace, folded.charges);
+      telemetry?.costCharged(namespace, folded.charges);
     }
   }
 

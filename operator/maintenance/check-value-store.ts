@@ -3,7 +3,7 @@
 import { cutText } from '#core/base/cut-text.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { ValueBooks } from '#io/values/redis/value-books.ts';
+import { ValueIndex } from '#io/values/redis/value-books.ts';
 import { objectStoreOf } from '../connections/object-store-of.ts';
 import type { Job } from './job.ts';
 
@@ -37,10 +37,10 @@ export const checkValueStore: Job = ({ config, valueStoreTroubles }) => ({
     }
     const { values, resultKeyPrefix } = connection.settings;
     if (values === undefined || !('claim' in values)) return undefined;
-    const books = new ValueBooks(connection.results, resultKeyPrefix);
+    const valueIndex = new ValueIndex(connection.results, resultKeyPrefix);
     const run = async (): Promise<void> => {
       // An unreachable Redis is already reported in the state of the connection.
-      const text = await books.trouble().catch(() => undefined);
+      const text = await valueIndex.trouble().catch(() => undefined);
       note(valueStoreTroubles, text && cutText(plainLine(text), mostCharacters));
     };
     return { run, everyMs: volumeCheckIntervalMs, startsAtOnce: true };

@@ -7,7 +7,7 @@ import { isCacheFolder, runOfFolder } from '#core/celery/large-value.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { afterlifeSeconds } from '#io/runs/run-keys.ts';
 import { readReservations } from '#io/runs/redis/retention/reservations.ts';
-import { BookedValueStore, ValueBooks } from '#io/values/redis/value-books.ts';
+import { IndexedValueStore, ValueIndex } from '#io/values/redis/value-books.ts';
 import { CachedValues } from '#io/cache/redis/cached-values.ts';
 import { objectStoreOf } from '../connections/object-store-of.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
@@ -39,10 +39,10 @@ type StaleAmong = (runs: readonly string[]) => Promise<readonly string[]>;
 
 function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): ConnectionWork {
   const { config, log, nowMs } = deps;
-  const books = new ValueBooks(connection.results, connection.settings.resultKeyPrefix);
+  const valueIndex = new ValueIndex(connection.results, connection.settings.resultKeyPrefix);
   const cached = new CachedValues(connection.results, connection.settings.resultKeyPrefix);
   const objects = objectStoreOf(connection, config);
-  const store = objects === undefined ? undefined : new BookedValueStore(objects, books);
+  const store = objects === undefined ? undefined : new IndexedValueStore(objects, valueIndex);
   let usersAtMs = -Infinity;
   // Since when each run without a Workflow has still had state: as of the previous scan, and of this one.
   let [waitingSinceMs, stillWaiting] = [new Map<string, number>(), new Map<string, number>()];
@@ -62,12 +62,12 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
     return unread.length === 0 ? [] : notNeededBy(await deps.reflectors.workflows.listAfresh(), unread, nowMs());
   };
   const scan = async (): Promise<void> => {
-    const folders = await books.runs();
+    const folders = await valueIndex.runs();
     [waitingSinceMs, stillWaiting] = [stillWaiting, new Map<string, number>()];
     for (const folder of await staleFolders(cached, folders, staleAmong)) {
       if (isCacheFolder(folder)) await cached.forget(folder);
       // The operator does not mount users' volumes. The next worker that runs deletes the values there.
-      await (store?.removeRun(folder) ?? books.leaveToWorkers(folder));
+      await (store?.removeRun(folder) ?? valueIndex.leaveToWorkers(folder));
     }
     // The next step reads the users of every cached value, so the extra scans that follow deleted Workflows skip it.
     if (nowMs() - usersAtMs < checkIntervalMs - gatherMs) return;

@@ -66,9 +66,9 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     REPLACED_SETTINGS: Object.fromEntries(replacedBy),
   },
   'Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.': {
-    BOOKS_KEY: keys.books,
-    BOOK_MESSAGES_KEY: keys.book('').unacked,
-    BOOK_INDEX_KEY: keys.book('').unackedIndex,
+    BOOKS_KEY: keys.unackedSets,
+    BOOK_MESSAGES_KEY: keys.unackedSet('').unacked,
+    BOOK_INDEX_KEY: keys.unackedSet('').unackedIndex,
     REPORTED_MEMBER: REPORTED,
     STARTS_KEY: keys.counter(''),
     LIVES_KEY: keys.lives(''),

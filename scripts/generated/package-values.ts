@@ -5,7 +5,7 @@ import { reservedHeaders } from '#core/celery/client-headers.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import { keyHeader } from '#core/celery/task-message.ts';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { widestWrittenGroup } from '#core/from-celery/fold-members.ts';
 import { RULE_CACHE_MS } from '#core/sent-canvases/direct-rule.ts';
 import { canvasHeader, ignoredResultsHeader, preparedOption } from '#core/sent-canvases/step-claim.ts';
@@ -20,7 +20,7 @@ const keys = new BrokerKeys('');
 const values: Readonly<Record<string, unknown>> = {
   QUEUE_RULES_KEY: keys.traffic,
   DIRECT_RULE_KEY: keys.directRule(''),
-  RABBITMQ_BOOKS_PREFIX: booksPrefix('', { vhost: '{vhost}' }),
+  RABBITMQ_BOOKS_PREFIX: inFlightKeyPrefix('', { vhost: '{vhost}' }),
   RESULT_KEY: resultKeyPrefix,
   RULE_CACHE_MS,
   KEY_HEADER: keyHeader,

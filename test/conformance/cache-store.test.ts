@@ -6,7 +6,7 @@ import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { cacheKeys } from '#io/cache/redis/cache-scripts.ts';
 import { CachedValues } from '#io/cache/redis/cached-values.ts';
 import { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
-import { ValueBooks } from '#io/values/redis/value-books.ts';
+import { ValueIndex } from '#io/values/redis/value-books.ts';
 import { deleteStaleValues } from '#operator/maintenance/delete-stale-values.ts';
 import { benchOf } from '../support/job-bench.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -178,7 +178,7 @@ test('the keys of a namespace go with its last entry', async () => {
 test('the operator removes a deleted Workflow from the users of a cached value, and keeps a live one', async () => {
   const client = redis.client();
   const store = new RedisCacheStore({ client, prefix: 'o:', namespaceUid: 'n' });
-  await Promise.all([store.keep([large('3', 5)]), new ValueBooks(client, 'o:').enter('cache-3')]);
+  await Promise.all([store.keep([large('3', 5)]), new ValueIndex(client, 'o:').enter('cache-3')]);
   for (const run of ['deleted', 'live']) await store.find([{ key: '3', maxAgeMs: hour }], run);
   const values = { url: 's3://results', tls: false, host: 'store', port: 9000 };
   const connection = {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest';
 import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import type { BeatEntry } from '#core/resources/beat-status.ts';
 import { sentTasksIn } from '../../tools/endurance/beat/judge-beat.ts';
 import { BeatLab, type BeatLabOptions } from '../support/beat-pod.ts';
@@ -161,7 +161,7 @@ describe('on RabbitMQ', () => {
   async function openOnRabbit(queue: string, env: Record<string, string>) {
     const address = parseAmqpAddress(rabbit.url);
     if (!address.ok) throw new Error(address.error);
-    const prefix = booksPrefix('', address.value);
+    const prefix = inFlightKeyPrefix('', address.value);
     return open({ QUEUE: queue, ...env }, (results) => ({ prefix, connection: { broker: rabbit.url, results } }));
   }
 

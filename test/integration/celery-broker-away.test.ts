@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { sendBack } from '#io/brokers/rabbitmq/send-back.ts';
@@ -62,7 +62,7 @@ test.each([
   pod.child.stderr?.on('data', (chunk) => (log += String(chunk)));
   wire.pointAt(nowhere);
   writeFileSync(join(gates, 'open'), '');
-  const [client, keys] = [redis.client({ db }), new BrokerKeys(booksPrefix('', rabbit.address))];
+  const [client, keys] = [redis.client({ db }), new BrokerKeys(inFlightKeyPrefix('', rabbit.address))];
   if (isRedis) {
     await expect.poll(() => log.match(/a task for \S+ waits until the broker/g)).toHaveLength(5);
   } else {

@@ -139,7 +139,7 @@ export class EndingLab {
 
   /** How many messages the books of a pool's worker have. */
   held(): Promise<number> {
-    return this.client.hlen(new BrokerKeys(this.prefix).book(`here:ml:cpu:${this.#queue}.${this.#starts}`).unacked);
+    return this.client.hlen(new BrokerKeys(this.prefix).unackedSet(`here:ml:cpu:${this.#queue}.${this.#starts}`).unacked);
   }
 
   async until(check: () => unknown): Promise<void> {

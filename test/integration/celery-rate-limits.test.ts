@@ -27,7 +27,7 @@ test.concurrent.for(rows.map((row, db) => ({ ...row, db })))(
     const pod = await startLaunched({ ...place, env, pool, podUid: name, queues: [name], concurrency: 2 });
     onTestFinished(() => pod.stop(0));
     const prefix = rabbit === undefined ? '' : `arp:amqp:${rabbit.address.vhost}:`;
-    const book = new BrokerKeys(prefix).book(`:ml:cpu:${name}.1`);
+    const book = new BrokerKeys(prefix).unackedSet(`:ml:cpu:${name}.1`);
     // The books give a task that has not begun a time in the far future.
     const waiting = () => client.zcount(book.unackedIndex, Date.now() / 1_000 + 1e8, '+inf');
     const begun = () => client.lrange('begun', 0, -1);

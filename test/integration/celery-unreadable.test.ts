@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { startLaunched } from '../support/launched-celery.ts';
@@ -111,7 +111,7 @@ describe.each([
     await expect.poll(() => resultOf(`${name}-good`), { message: pod.output() }).toMatchObject({ result: 3 });
     expect(await resultOf(`${name}-old`)).toMatchObject({ result: 7 });
 
-    const prefix = isRedis ? '' : booksPrefix('', rabbit.address);
+    const prefix = isRedis ? '' : inFlightKeyPrefix('', rabbit.address);
     const entries = await redis.client().lrange(`${prefix}arp:dead:${queue}`, 0, -1);
     const letters = entries.toReversed().map((entry) => JSON.parse(entry) as Record<string, string>);
     expect(letters.map(({ reason }) => reason)).toEqual([

@@ -21,7 +21,7 @@ test.each([
     const [client, redisUrl, isRedis] = [server.client(), server.url(), broker === 'Redis'];
     await client.flushall();
     const prefix = isRedis ? '' : `arp:amqp:${rabbit.address.vhost}:`;
-    const book = new BrokerKeys(prefix).book('here:ml:cpu:pod-a.1');
+    const book = new BrokerKeys(prefix).unackedSet('here:ml:cpu:pod-a.1');
     const pod = await startLaunched({
       ...{ app, redisUrl, release, pool, podUid: 'pod-a', cluster: 'here', concurrency: 2 },
       ...(isRedis ? {} : { amqpUrl: rabbit.url }),

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
@@ -49,7 +49,7 @@ describe.each([
 
   beforeAll(async () => {
     const vhost = decodeURIComponent(new URL(rabbit.url).pathname.slice(1)) || '/';
-    const keys = new BrokerKeys(broker === 'Redis' ? '' : booksPrefix('', { vhost }));
+    const keys = new BrokerKeys(broker === 'Redis' ? '' : inFlightKeyPrefix('', { vhost }));
     const client = redis.client({ db });
     await client.hset(keys.traffic, 'workflows', '0 0 0 0 1');
     await client.hset(keys.directRule('workflows'), 'rule', JSON.stringify(rule));

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, test, vi } from 'vitest';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { readObject } from '../support/conditions.ts';
 import { runTable, TABLE_SLOTS, tableRules, tableTasks } from '../support/deduplication-table/table.ts';
@@ -67,7 +67,7 @@ test.for(['Celery', 'TypeScript'] as const)(
       await kill();
     });
     const wake = async () => (kill = await start(runtime, queue));
-    const prefixes = { keyPrefix: '', brokerPrefix: booksPrefix('', rabbit.address) };
+    const prefixes = { keyPrefix: '', brokerPrefix: inFlightKeyPrefix('', rabbit.address) };
     await runTable({ runtime, queue, urls, redis: server.client(), ...prefixes, wake, kill: () => kill().then(wake) });
   },
 );

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
@@ -102,7 +102,7 @@ describe.each(kinds)('merged calls on $name', (kind) => {
   beforeAll(async () => {
     gates = mkdtempSync(join(tmpdir(), 'arpeggio-merging-'));
     const [client, redisUrl] = [server.client({ db }), server.url(db)];
-    const prefix = kind.isRabbit ? booksPrefix('', rabbit.address) : '';
+    const prefix = kind.isRabbit ? inFlightKeyPrefix('', rabbit.address) : '';
     const books = operatorBrokerOnRedis({ client, db, prefix, openSubscriber: () => server.client() });
     if (kind.isRabbit) {
       const transport = openAmqp({ address: rabbit.address, name: 'test' });

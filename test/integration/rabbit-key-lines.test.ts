@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
@@ -16,7 +16,7 @@ const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, {
 const queue = 'celery';
 
 test('on RabbitMQ a mutex outlasts its worker, equal calls are merged, and a parked task expires', async () => {
-  const [client, prefix] = [redis.client(), booksPrefix('', rabbit.address)];
+  const [client, prefix] = [redis.client(), inFlightKeyPrefix('', rabbit.address)];
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });
   const broker = operatorBrokerOnRabbit({ transport, books, client, prefix, settleMs: 0 });

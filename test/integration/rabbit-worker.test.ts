@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { runPython } from '../support/celery.ts';
 import { gatesOfFile } from '../support/gates-of-file.ts';
@@ -37,7 +37,7 @@ test('the worker process runs tasks from RabbitMQ, and acknowledges the last one
 test('a message waits for its eta in Redis, once, and stays there when its worker ends', async () => {
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
   await transport.prepare({ queue: 'later' });
-  const [client, base] = [redis.client(), `${booksPrefix('', rabbit.address)}arp:eta:`];
+  const [client, base] = [redis.client(), `${inFlightKeyPrefix('', rabbit.address)}arp:eta:`];
   const worker = await startWorker({
     url: rabbit.url,
     tasks,
@@ -86,7 +86,7 @@ test('remote control changes the queues of a worker, which ends what it has of t
   const meta = (id: string): Promise<string | null> => redis.client().get(`celery-task-meta-${id}`);
   const gate = newGate();
   await send('first', 'c1', 'waits', [gate.path]);
-  await expect.poll(() => redis.client().hlen(`${booksPrefix('', rabbit.address)}unacked`)).toBe(1);
+  await expect.poll(() => redis.client().hlen(`${inFlightKeyPrefix('', rabbit.address)}unacked`)).toBe(1);
   expect(await told('cancel_consumer("first"')).toBe('');
   await send('first', 'c2', 'add', [1, 1]);
   expect(await told('add_consumer("second"')).toBe('second');
@@ -122,6 +122,6 @@ test('two workers that somebody starts on one machine, and so with one name, bot
     const common = { url: rabbit.url, tasks, queues: 'shared', concurrency: 1, podUid };
     workers.push(await startWorker({ ...common, env: { ARPEGGIO_RESULTS_URL: redis.url() } }));
   }
-  const held = `${booksPrefix('', rabbit.address)}unacked`;
+  const held = `${inFlightKeyPrefix('', rabbit.address)}unacked`;
   await expect.poll(() => redis.client().hlen(held)).toBe(2);
 });

@@ -60,7 +60,7 @@ async function start(podUid: string, queue: string, options: Partial<LaunchOptio
   });
   pods.push(pod);
   await vi.waitUntil(async () => (await transport.count([queue, `${queue}-plain`])).size === 2, patience);
-  return { pod, cuts, book: keys.book(`here:ml:cpu:${podUid}.1`).unacked };
+  return { pod, cuts, book: keys.unackedSet(`here:ml:cpu:${podUid}.1`).unacked };
 }
 
 function textOf(row: string, name: string, more: object = {}, headers: object = {}): string {

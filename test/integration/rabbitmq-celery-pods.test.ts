@@ -81,7 +81,7 @@ test.each(kinds)('a pod of %s with the pool %s holds what it runs, and no more',
   await until(async () => expect(await begun()).toHaveLength(3));
   await until(async () => expect((await read('pod-a')).taken).toEqual([]));
   await pod.stop(30_000);
-  expect([pod.child.exitCode, await client.hlen(keys.books)]).toEqual([0, 0]);
+  expect([pod.child.exitCode, await client.hlen(keys.unackedSets)]).toEqual([0, 0]);
 });
 
 test.each<CeleryRelease>(['5.7.0', '5.2.7'])('a pod of %s tells that its processes still load', async (release) => {
@@ -220,7 +220,7 @@ test.each<CeleryRelease>(['5.7.0', '5.2.7'])(
     await broker.rest(['pod-a'], 600_000);
     await until(async () => expect((await read('pod-a')).leases[0]?.isResting).toBe(true));
     await send(['wait', 'long']);
-    await until(async () => expect(await client.hkeys(keys.book('here:ml:cpu:pod-b.1').unacked)).toEqual(['long.0!']));
+    await until(async () => expect(await client.hkeys(keys.unackedSet('here:ml:cpu:pod-b.1').unacked)).toEqual(['long.0!']));
     expect(await begun()).toEqual(['one', 'long']);
     // The worker acknowledges the message just after it has noted that in the books, so before its next report.
     await client.del(keys.lease('pod-b.1'));
@@ -239,7 +239,7 @@ test('a task whose connection broke before it became a long one runs once', asyn
   await send(['wait', 'long']);
   await until(async () => expect(await begun()).toEqual(['long']));
   await rabbit.closeConnections();
-  const held = (): Promise<string[]> => client.hkeys(keys.book('here:ml:cpu:pod-a.1').unacked);
+  const held = (): Promise<string[]> => client.hkeys(keys.unackedSet('here:ml:cpu:pod-a.1').unacked);
   await until(async () => expect((await held()).join()).toContain('!'));
   await client.set('open:other', '1');
   await send(['wait', 'other']);
@@ -319,7 +319,7 @@ test('a copy that arrives while its task ends in a thread does not run', async (
 
 test('after a fail-over the books say what a pod really has, and a queue with one place goes on', async () => {
   const { client, keys, queue, broker, start, send, begun } = lab();
-  const book = keys.book('here:ml:cpu:pod-a.1').unacked;
+  const book = keys.unackedSet('here:ml:cpu:pod-a.1').unacked;
   await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
   await start('pod-a', { pool: 'threads', concurrency: 2 });
   await send(['wait', 'one'], ['wait', 'two'], ['wait', 'three']);

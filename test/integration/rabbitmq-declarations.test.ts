@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { judgeSettingsSafe, type Concerns } from '#operator/conditions/settings-safe.ts';
 import { runPython } from '../support/celery.ts';
@@ -64,7 +64,7 @@ test.each(['5.7.0', '5.2.7'] as const)(
     const second = `app.signature('add', [4], queue='${queue}', task_id='${release}')`;
     await runPython(place, `(app.signature('add', [1, 2], queue='${queue}') | ${second}).delay()`);
     await expect.poll(() => resultOf(release)).toContain('"result": 7');
-    const lease = await redis.client().get(`${booksPrefix('', rabbit.address)}arp:w:${release}.1`);
+    const lease = await redis.client().get(`${inFlightKeyPrefix('', rabbit.address)}arp:w:${release}.1`);
     const verdict = judgeSettingsSafe((JSON.parse(lease!) as { concerns: Concerns }).concerns);
     expect(verdict?.message).toContain(`${queue} (x-max-priority is '7' in the app and none in RabbitMQ)`);
   },

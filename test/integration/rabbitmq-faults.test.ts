@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
@@ -87,7 +87,7 @@ test('a waiting task that is cancelled runs in no worker that starts later, ours
   await expect.poll(() => waitingIn(...queues), within).toEqual([1, 1, 1]);
   const path = objectPath('Workflow', 'faults', 'stopped');
   await cluster.api.call('PATCH', path, { spec: { cancel: true } }, 'application/merge-patch+json');
-  const marks = `${booksPrefix('', rabbit.address)}arp:marked`;
+  const marks = `${inFlightKeyPrefix('', rabbit.address)}arp:marked`;
   await expect.poll(() => redis.client().zcard(marks), within).toBe(3);
 
   // What comes behind in the queues shows that the cancelled messages were taken.

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { launchCelery, startLaunched } from '../support/launched-celery.ts';
 import { rabbitOfFile, type RabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -37,7 +37,7 @@ describe.for([
     await make(rabbit, 'quorum', { 'x-queue-type': 'quorum' });
     if (server !== '3.10') await rabbit.manage('PUT', '/vhosts/VHOST', { default_queue_type: 'quorum' });
     const queues = ['classic', 'quorum', 'default'];
-    const prefix = booksPrefix('', rabbit.address);
+    const prefix = inFlightKeyPrefix('', rabbit.address);
     const pod = await startLaunched({ ...place(), queues, podUid: randomUUID() });
     onTestFinished(() => pod.stop(0));
     await expect.poll(() => pod.output(), patiently).toContain(' ready.');

@@ -3,7 +3,7 @@ import { afterEach, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { markRequeued } from '#core/celery/redelivery.ts';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { gatesOfFile } from '../support/gates-of-file.ts';
@@ -146,7 +146,7 @@ class Storm {
 
   /** Resolves when all workers have ended, and neither broker has a message. */
   async #end(): Promise<void> {
-    const keys = new BrokerKeys(booksPrefix('', rabbit.address));
+    const keys = new BrokerKeys(inFlightKeyPrefix('', rabbit.address));
     const left = async (): Promise<object> => {
       const waiting = (await this.#transport.waiting([this.#queue])).get(this.#queue);
       return { waiting, held: await redis.client().hgetall(keys.unacked) };

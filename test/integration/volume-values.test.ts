@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { ValueBooks } from '#io/values/redis/value-books.ts';
+import { ValueIndex } from '#io/values/redis/value-books.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
@@ -109,7 +109,7 @@ describe.each([
       mkdirSync(join(folder, run), { recursive: true });
       writeFileSync(join(folder, run, 'value'), '1');
     }
-    const books = new ValueBooks(redis.client({ db }), '');
+    const books = new ValueIndex(redis.client({ db }), '');
     await books.enter(left);
     // Names that are paths come from a client that writes into the Redis by itself.
     for (const run of [left, '', '.', '../team']) await books.leaveToWorkers(run);
@@ -144,7 +144,7 @@ test('a Celery worker reports a full volume, and the failure names it in place o
     const { summary } = await workflows.run({ task: 'large', timeLimit: '20s' });
     const says = 'the volume of the PersistentVolumeClaim large is full';
     expect(summary.why).toMatchObject({ type: 'ValueNotStored', message: expect.stringContaining(says) as string });
-    expect(await new ValueBooks(redis.client({ db: 5 }), '').trouble()).toContain(says);
+    expect(await new ValueIndex(redis.client({ db: 5 }), '').trouble()).toContain(says);
   } finally {
     workflows.close();
     await pod.stop(0);
@@ -162,7 +162,7 @@ test('a TypeScript worker reports a volume that does not work, and takes that ba
     env: { ...more, ARPEGGIO_RESULTS_URL: url },
   });
   const workflows = await CeleryWorkflows.open(url, 'celery', { valuesAbove: 64 * 1024 });
-  const books = new ValueBooks(redis.client({ db: 6 }), '');
+  const books = new ValueIndex(redis.client({ db: 6 }), '');
   try {
     expect(await workflows.run({ task: 'make_text', args: [2] })).toMatchObject({ state: 'Failed' });
     expect(await books.trouble()).toContain('PersistentVolumeClaim large is not mounted');

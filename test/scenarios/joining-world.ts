@@ -7,7 +7,7 @@ import { resolvedText } from '#core/celery/list-parts.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { goneResults } from '#core/connection/value-store-refusals.ts';
-import { MemoryJoinBooks } from '#io/values/memory/memory-join-books.ts';
+import { MemoryJoinCounter } from '#io/values/memory/memory-join-books.ts';
 import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
 import { settle } from '../support/hand-clock.ts';
 import { RunWorld, type Taken } from './run-world.ts';
@@ -32,7 +32,7 @@ export class JoiningWorld extends RunWorld {
   /** The arguments of each call of any other task than those above, with its kwargs as the last. */
   readonly got: unknown[][] = [];
   hasStore = true;
-  readonly #books = new MemoryJoinBooks(this.store);
+  readonly #books = new MemoryJoinCounter(this.store);
 
   override ports(): RunPorts {
     const store: Partial<PayloadLimits> = this.hasStore ? { byReference: 'ForTasks' } : {};

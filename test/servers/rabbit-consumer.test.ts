@@ -10,7 +10,7 @@ import type { Delivery, Publication, Settlement } from '#io/brokers/broker.ts';
 import { attemptKey, messageId } from '#io/brokers/message-text.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { callOf } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
-import { MessageBooks } from '#io/brokers/rabbitmq/held-messages/message-books.ts';
+import { InFlightRecorder } from '#io/brokers/rabbitmq/held-messages/message-books.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
@@ -255,8 +255,8 @@ describe('a worker on RabbitMQ', () => {
     const { queue, transport, open, left } = await place();
     const [worker, other] = [await open('pod-v'), await open('pod-w')];
     await transport.publish([message(queue, queue)]);
-    const enter = Reflect.get<MessageBooks, 'enter'>(MessageBooks.prototype, 'enter');
-    const late = vi.spyOn(MessageBooks.prototype, 'enter').mockImplementation(async function (this: MessageBooks, all) {
+    const enter = Reflect.get<InFlightRecorder, 'enter'>(InFlightRecorder.prototype, 'enter');
+    const late = vi.spyOn(InFlightRecorder.prototype, 'enter').mockImplementation(async function (this: InFlightRecorder, all) {
       if (all.length === 0) return [];
       late.mockRestore();
       await worker.transport.close();
@@ -320,8 +320,8 @@ describe('a worker on RabbitMQ', () => {
     const { queue, client, transport, open, left } = await place();
     const worker = await open('pod-rest');
     await transport.publish([message(queue, 'rest1')]);
-    const enter = Reflect.get<MessageBooks, 'enter'>(MessageBooks.prototype, 'enter');
-    const late = vi.spyOn(MessageBooks.prototype, 'enter').mockImplementation(async function (this: MessageBooks, all) {
+    const enter = Reflect.get<InFlightRecorder, 'enter'>(InFlightRecorder.prototype, 'enter');
+    const late = vi.spyOn(InFlightRecorder.prototype, 'enter').mockImplementation(async function (this: InFlightRecorder, all) {
       if (all.length > 0) await client.set(`${prefix}arp:rest:pod-rest`, '1');
       return enter.call(this, all);
     });

@@ -269,9 +269,9 @@ describe.concurrent('parking', () => {
     expect(idsOf(await claimAll(one, 1))).toBe('a1');
 
     const [name, itsTag] = ['here:space:pool:gone.1', `arp:gone.1:${queue}:0`];
-    await client.hset(keys.books, name, '{"broker": "RabbitMQ"}');
-    await client.hset(keys.book(name).unacked, itsTag, `[${text}, "", "${queue}"]`);
-    await client.zadd(keys.book(name).unackedIndex, 1, itsTag);
+    await client.hset(keys.unackedSets, name, '{"broker": "RabbitMQ"}');
+    await client.hset(keys.unackedSet(name).unacked, itsTag, `[${text}, "", "${queue}"]`);
+    await client.zadd(keys.unackedSet(name).unackedIndex, 1, itsTag);
     expect(await broker.retire('gone', 'Stopped')).toBe(1);
     expect(idsOf((await client.lrange(keys.list(queue), 0, -1)).map((each) => ({ text: each })))).toBe('a1');
   });

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Redis } from 'ioredis';
 import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { launcher, type Launcher } from '#operator/desired/runtimes/launcher.ts';
 import { startBoundProcess, type BoundProcess } from './bound-process.ts';
 import { celeryPython, moduleOf, type CeleryOptions } from './celery.ts';
@@ -98,5 +98,5 @@ export function booksPrefixOf({
 }: Pick<LaunchOptions, 'amqpUrl' | 'connection'>): string {
   const address = parseAmqpAddress(amqpUrl);
   if (!address.ok) throw new Error(`the URL of the RabbitMQ ${address.error}`);
-  return booksPrefix(connection['resultKeyPrefix'] ?? '', address.value);
+  return inFlightKeyPrefix(connection['resultKeyPrefix'] ?? '', address.value);
 }

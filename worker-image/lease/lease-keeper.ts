@@ -2,7 +2,7 @@
 // thread informed of which messages the worker holds.
 import { Worker } from 'node:worker_threads';
 import { errorText } from '#core/base/error-text.ts';
-import type { Heart, LeaseBooks, WorkerLog } from '../runtime/worker-ports.ts';
+import type { Heart, LeaseTracker, WorkerLog } from '../runtime/worker-ports.ts';
 import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-message.ts';
 
 const ENDED_WITHIN_MS = 2_000;
@@ -26,7 +26,7 @@ export interface LeaseEvents {
   readonly mayBlock: () => boolean;
 }
 
-export class LeaseKeeper implements LeaseBooks, Heart {
+export class LeaseKeeper implements LeaseTracker, Heart {
   readonly #worker: Worker;
   readonly #begun = Promise.withResolvers<undefined>();
   #isEnding = false;

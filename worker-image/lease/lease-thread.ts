@@ -62,7 +62,7 @@ await renew();
 post({ kind: 'Begun' });
 const timer = setInterval(tick, RENEW_EVERY_MS);
 
-function keepBooks(message: ToLeaseThread): void {
+function trackInFlight(message: ToLeaseThread): void {
   if (message.kind === 'Held') {
     for (const tag of message.took) held.add(tag);
     for (const tag of message.released) held.delete(tag);
@@ -91,7 +91,7 @@ async function end(): Promise<void> {
 }
 
 port.on('message', (message: ToLeaseThread) => {
-  keepBooks(message);
+  trackInFlight(message);
   sendWorkerEvents(message);
   if (message.kind === 'End') void end();
 });

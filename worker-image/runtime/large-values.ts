@@ -21,7 +21,7 @@ import { decodeString } from '#core/celery/signature.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { binaryNeedsStore, goneResults, goneValue, unreadResults } from '#core/connection/value-store-refusals.ts';
 import type { BinaryResult, Outcome } from '#core/execution/outcome.ts';
-import type { JoinBooks } from '#io/values/join-books.ts';
+import type { JoinCounter } from '#io/values/join-books.ts';
 import { ValueStoreFailure, type ValueStore } from '#io/values/value-store.ts';
 import { textOfStored } from '../tasks/tensors.ts';
 import type { ValueAnswer, ValueQuestion } from '../tasks/value-question.ts';
@@ -38,7 +38,7 @@ const mostRefusals = 3;
 export interface LargeValuesPorts extends Pick<WorkerClock, 'after'> {
   /** Absent if the connection names no value store. */
   readonly values?: ValueStore | undefined;
-  readonly joins?: JoinBooks | undefined;
+  readonly joins?: JoinCounter | undefined;
   readonly log: WorkerLog;
 }
 

@@ -12,7 +12,7 @@ import type { ChordCounter } from '#io/results/chord-counter.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { StepClaims } from '#io/sent-canvases/record-store.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
-import type { JoinBooks } from '#io/values/join-books.ts';
+import type { JoinCounter } from '#io/values/join-books.ts';
 import type { ValueStore } from '#io/values/value-store.ts';
 import type { WorkerFacts } from '../control/worker-facts.ts';
 import type { CallLogging } from '../tasks/call.ts';
@@ -29,7 +29,7 @@ export interface WorkerLog {
 }
 
 /** Tracks the messages that this worker claims and releases, and renews their lease. */
-export interface LeaseBooks {
+export interface LeaseTracker {
   took(tags: readonly string[]): void;
   released(tags: readonly string[]): void;
   /**
@@ -72,11 +72,11 @@ export interface WorkerPorts extends WorkerClock {
   /** The store for large values. Absent if the connection names none. */
   readonly values?: ValueStore | undefined;
   /** Absent where no list is passed by reference. */
-  readonly joins?: JoinBooks | undefined;
+  readonly joins?: JoinCounter | undefined;
   readonly chords: ChordCounter;
   /** Absent where no run is worker-driven. */
   readonly claims?: StepClaims;
-  readonly lease: LeaseBooks;
+  readonly lease: LeaseTracker;
   readonly threads: CallRunner;
   readonly inline: CallRunner;
   readonly tasks: TaskInfos;

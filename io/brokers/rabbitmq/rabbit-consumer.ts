@@ -240,7 +240,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   async #confirm(isLate = false): Promise<readonly Delivery[]> {
     const messages = this.#unconfirmed;
     // In the meantime RabbitMQ may have redelivered them to another worker, which has finished them.
-    const entered = await this.#taken.books.enter(
+    const entered = await this.#taken.recorder.enter(
       isLate ? messages.map((each) => ({ ...each, isAgain: true })) : messages,
     );
     this.#unconfirmed = [];
@@ -281,7 +281,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
       const isAgain = !isLined || mayBeCopy({ text });
       return this.#taken.add({ tag, queue, text, isAgain, isLined: !isAgain, isParked: isLined });
     });
-    const entered = await this.#taken.books.enter(again);
+    const entered = await this.#taken.recorder.enter(again);
     const mayRun = (at: number): boolean => entered[at]?.verdict === 'Run' || entered[at]?.verdict === 'Withdrawn';
     const surplus = again.filter((_each, at) => !mayRun(at));
     const nothing = { publications: [], results: [], deadLetters: [] };

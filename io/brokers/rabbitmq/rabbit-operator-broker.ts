@@ -74,7 +74,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
   return {
     traits,
     schedule: scheduleOnRabbit({ transport, queues, client, prefix, resultPrefix, lists }),
-    ...answeredByBooks(books),
+    ...delegateToRedis(books),
     publish: async (entries) => {
       const [stored, sent] = [entries.filter((entry) => 'list' in entry.destination), entries.flatMap(outgoing)];
       if (stored.length > 0) await books.publish(stored);
@@ -106,7 +106,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
   };
 }
 
-type AnsweredByBooks = Pick<
+type RedisOnlyMethods = Pick<
   OperatorBroker,
   | 'rest'
   | 'resume'
@@ -125,7 +125,7 @@ type AnsweredByBooks = Pick<
 /**
  * The methods that need only Redis. Each is listed, so that a new method of the interface is not delegated unnoticed.
  */
-function answeredByBooks(books: AnsweredByBooks): AnsweredByBooks {
+function delegateToRedis(books: RedisOnlyMethods): RedisOnlyMethods {
   return {
     rest: (podUids, forMs) => books.rest(podUids, forMs),
     resume: (podUids) => books.resume(podUids),

@@ -2,7 +2,7 @@
 // start of a Celery worker's container records its in-flight messages in its own unacked set in Redis.
 import { redisScript } from '../../redis/redis-script.ts';
 import type { WorkerEnd } from '../broker.ts';
-import { parseBook, type CeleryBook } from '../celery-book.ts';
+import { parseUnackedSet, type UnackedSet } from '../celery-book.ts';
 import { MARKED_SECONDS } from '../broker-keys.ts';
 import { byTaking } from '../delivery-tag.ts';
 import { wasBegun } from '../lost-messages.ts';
@@ -31,7 +31,7 @@ return 1
 `);
 
 /** The unacked sets of all Celery workers on one broker. Methods throw `BrokerUnavailable`. */
-export class CeleryBooks {
+export class UnackedSets {
   readonly #ports: HandBackPorts;
   readonly #queues: CeleryQueues;
 
@@ -41,10 +41,10 @@ export class CeleryBooks {
   }
 
   /** The unacked sets of one pod, or by default of all pods, the oldest first. */
-  async list(podUid?: string): Promise<readonly CeleryBook[]> {
-    const names = await answered(this.#ports.client.hkeys(this.#ports.keys.books));
-    const books = names.flatMap((name) => parseBook(name) ?? []);
-    return books.filter((book) => podUid === undefined || book.podUid === podUid).sort((one, other) => one.n - other.n);
+  async list(podUid?: string): Promise<readonly UnackedSet[]> {
+    const names = await answered(this.#ports.client.hkeys(this.#ports.keys.unackedSets));
+    const unackedSets = names.flatMap((name) => parseUnackedSet(name) ?? []);
+    return unackedSets.filter((unackedSet) => podUid === undefined || unackedSet.podUid === podUid).sort((one, other) => one.n - other.n);
   }
 
   /**
@@ -54,10 +54,10 @@ export class CeleryBooks {
   async close(podUid: string, living: number, end: WorkerEnd): Promise<number> {
     const { client, keys } = this.#ports;
     let moved = 0;
-    for (const book of await this.list(podUid)) {
-      if (book.n >= living) continue;
-      moved += await this.#handBack(book, end);
-      await answered(client.del(keys.lease(`${podUid}.${book.n}`)));
+    for (const unackedSet of await this.list(podUid)) {
+      if (unackedSet.n >= living) continue;
+      moved += await this.#handBack(unackedSet, end);
+      await answered(client.del(keys.lease(`${podUid}.${unackedSet.n}`)));
     }
     // A set with a message that could not be requeued stays for the next attempt.
     await answered(removeAbandoned.run(client, [], [keys.list('')]));
@@ -67,13 +67,13 @@ export class CeleryBooks {
   /** Requeues the messages of all starts, although the latest may be alive. */
   async empty(podUid: string, end: WorkerEnd): Promise<number> {
     let moved = 0;
-    for (const book of await this.list(podUid)) moved += await this.#handBack(book, end);
+    for (const unackedSet of await this.list(podUid)) moved += await this.#handBack(unackedSet, end);
     return moved;
   }
 
-  async #handBack({ name, podUid, n }: CeleryBook, end: WorkerEnd): Promise<number> {
+  async #handBack({ name, podUid, n }: UnackedSet, end: WorkerEnd): Promise<number> {
     const { client, keys } = this.#ports;
-    const book = keys.book(name);
+    const book = keys.unackedSet(name);
     const index = await answered(client.zrange(book.unackedIndex, '0', '-1'));
     const reportedMs = Number((await answered(client.zscore(book.unackedIndex, REPORTED))) ?? 0) * 1_000;
     const isOfRabbit = await this.#isOfRabbit(name);
@@ -92,13 +92,13 @@ export class CeleryBooks {
   }
 
   async #isOfRabbit(name: string): Promise<boolean> {
-    const about = await answered(this.#ports.client.hget(this.#ports.keys.books, name));
+    const about = await answered(this.#ports.client.hget(this.#ports.keys.unackedSets, name));
     return /"broker":\s*"RabbitMQ"/.test(about ?? '');
   }
 
-  async #queueOf(book: string, entry: string): Promise<string | undefined> {
+  async #queueOf(setName: string, entry: string): Promise<string | undefined> {
     const routing = routingIn(entry);
-    return routing === undefined ? undefined : this.#queues.queueOf(book, routing);
+    return routing === undefined ? undefined : this.#queues.queueOf(setName, routing);
   }
 }
 

@@ -6,11 +6,11 @@ import { msOf } from '#core/base/iso-date.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { TakenMessages } from '../broker-depths.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
-import { parseBook, type CeleryBook } from '../celery-book.ts';
+import { parseUnackedSet, type UnackedSet } from '../celery-book.ts';
 import { answered } from './answered.ts';
 import { CeleryQueues, routingIn } from './celery-queues.ts';
-import { LargeBooks } from './large-books.ts';
-import type { BookTags } from './depths/read-depths.ts';
+import { LargeUnackedSets } from './large-books.ts';
+import type { UnackedSetTags } from './depths/read-depths.ts';
 
 const TAGS_A_CALL = 500;
 
@@ -40,29 +40,29 @@ export class CeleryHoldings {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
   readonly #queues: CeleryQueues;
-  readonly #large: LargeBooks;
+  readonly #large: LargeUnackedSets;
   #known = new Map<string, HeldMessage>();
 
   constructor(client: Redis, keys: BrokerKeys) {
     this.#client = client;
     this.#keys = keys;
     this.#queues = new CeleryQueues(client, keys);
-    this.#large = new LargeBooks(client, keys);
+    this.#large = new LargeUnackedSets(client, keys);
   }
 
   /**
    * Counts the messages by worker and queue. Messages that wait for their eta are not counted, but their worker is
    * listed, with 0 if it holds nothing else. Throws `BrokerUnavailable`.
    */
-  async count(read: readonly BookTags[], nowMs: number): Promise<readonly TakenMessages[]> {
-    const books = (await this.#large.complete(read, nowMs)).flatMap(({ name, tags }) => {
-      const book = parseBook(name);
+  async count(read: readonly UnackedSetTags[], nowMs: number): Promise<readonly TakenMessages[]> {
+    const unackedSets = (await this.#large.complete(read, nowMs)).flatMap(({ name, tags }) => {
+      const book = parseUnackedSet(name);
       return book === undefined ? [] : [{ book, tags }];
     });
     const newest = new Map<string, number>();
-    for (const { book } of books) newest.set(book.podUid, Math.max(book.n, newest.get(book.podUid) ?? 0));
-    await this.#learn(books);
-    return books.flatMap(({ book, tags }) => {
+    for (const { book } of unackedSets) newest.set(book.podUid, Math.max(book.n, newest.get(book.podUid) ?? 0));
+    await this.#learn(unackedSets);
+    return unackedSets.flatMap(({ book, tags }) => {
       const counts = new Map<string, number>();
       for (const tag of tags) {
         const message = this.#known.get(tag);
@@ -81,10 +81,10 @@ export class CeleryHoldings {
   }
 
   /** Reads the messages that are new, and evicts those that are no longer in flight. */
-  async #learn(books: readonly { readonly book: CeleryBook; readonly tags: readonly string[] }[]): Promise<void> {
+  async #learn(unackedSets: readonly { readonly book: UnackedSet; readonly tags: readonly string[] }[]): Promise<void> {
     const known = new Map<string, HeldMessage>();
-    const fresh: (readonly [book: CeleryBook, tag: string])[] = [];
-    for (const { book, tags } of books) {
+    const fresh: (readonly [book: UnackedSet, tag: string])[] = [];
+    for (const { book, tags } of unackedSets) {
       for (const tag of tags) {
         const message = this.#known.get(tag);
         if (message === undefined) fresh.push([book, tag]);
@@ -97,8 +97,8 @@ export class CeleryHoldings {
     this.#known = known;
   }
 
-  async #readMessages(messages: readonly (readonly [CeleryBook, string])[]): Promise<readonly [string, HeldMessage][]> {
-    const keys = messages.map(([{ name }]) => this.#keys.book(name).unacked);
+  async #readMessages(messages: readonly (readonly [UnackedSet, string])[]): Promise<readonly [string, HeldMessage][]> {
+    const keys = messages.map(([{ name }]) => this.#keys.unackedSet(name).unacked);
     const tags = messages.map(([, tag]) => tag);
     const ends = (await answered(readEnds.run(this.#client, keys, tags))) as string[];
     const found: [string, HeldMessage][] = [];

@@ -39,22 +39,22 @@ export class CeleryQueues {
   }
 
   /** Undefined if the worker serves no queue that gets such messages. Throws `BrokerUnavailable`. */
-  async queueOf(book: string, { exchange, routingKey }: MessageRouting): Promise<string | undefined> {
+  async queueOf(setName: string, { exchange, routingKey }: MessageRouting): Promise<string | undefined> {
     if (exchange === '' && routingKey !== '') return routingKey;
-    const served = await this.#servedBy(book);
+    const served = await this.#servedBy(setName);
     if (served.length === 1) return served[0];
     const bindings = await answered(this.#client.smembers(this.#keys.binding(exchange)));
     const bound = served.filter((queue) => bindings.some((binding) => isBound(binding, { queue, routingKey })));
     return bound[0] ?? served[0];
   }
 
-  async #servedBy(book: string): Promise<readonly string[]> {
-    const known = this.#served.get(book);
+  async #servedBy(setName: string): Promise<readonly string[]> {
+    const known = this.#served.get(setName);
     if (known !== undefined) return known;
-    const queues = queuesIn((await answered(this.#client.hget(this.#keys.books, book))) ?? '{}');
+    const queues = queuesIn((await answered(this.#client.hget(this.#keys.unackedSets, setName))) ?? '{}');
     // Clearing the whole cache is enough, since an unacked set seldom outlives the others by much.
     if (this.#served.size > 1_000) this.#served.clear();
-    this.#served.set(book, queues);
+    this.#served.set(setName, queues);
     return queues;
   }
 }

@@ -7,7 +7,7 @@ import { suspicionIn } from '#core/celery/suspicion.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { WorkerEnd } from '../broker.ts';
-import { DEATH_SECONDS, type Book, type BrokerKeys } from '../broker-keys.ts';
+import { DEATH_SECONDS, type InFlightRecord, type BrokerKeys } from '../broker-keys.ts';
 import { lossOf } from '../lost-messages.ts';
 import { handBackLua } from '../lua-scripts.ts';
 import { answered } from './answered.ts';
@@ -21,7 +21,7 @@ const handBackAll = redisScript(handBackLua);
 export interface HeldMessages {
   /** The latest of these processes: `<podUID>.<n>`. */
   readonly incarnation: string;
-  readonly book: Book;
+  readonly book: InFlightRecord;
   /** In the order in which the messages were claimed. */
   readonly tags: readonly string[];
   /** The queue of a message, given its tag and its entry in the in-flight record. */

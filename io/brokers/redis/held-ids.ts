@@ -2,7 +2,7 @@
 // of its Celery workers.
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../broker-keys.ts';
-import { parseBook } from '../celery-book.ts';
+import { parseUnackedSet } from '../celery-book.ts';
 import { parseTag } from '../delivery-tag.ts';
 import { messageId, messageStepId } from '../message-text.ts';
 import { answered } from './answered.ts';
@@ -42,8 +42,8 @@ async function* heldTexts(
   most: number,
 ): AsyncGenerator<readonly string[]> {
   const keys = new BrokerKeys(prefix);
-  const books = (await answered(client.hkeys(keys.books))).filter((name) => parseBook(name)?.podUid === podUid);
-  for (const unacked of [keys.unacked, ...books.map((name) => keys.book(name).unacked)]) {
+  const setNames = (await answered(client.hkeys(keys.unackedSets))).filter((name) => parseUnackedSet(name)?.podUid === podUid);
+  for (const unacked of [keys.unacked, ...setNames.map((name) => keys.unackedSet(name).unacked)]) {
     const tags = await answered(client.hkeys(unacked));
     const own = unacked === keys.unacked ? tags.filter((tag) => parseTag(tag)?.podUid === podUid) : tags;
     for await (const part of heldEntries(client, unacked, own.slice(0, most)))

@@ -4,7 +4,7 @@
 import type { Redis } from 'ioredis';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
-import type { BookTags } from './depths/read-depths.ts';
+import type { UnackedSetTags } from './depths/read-depths.ts';
 
 const TAGS_A_CALL = 5_000;
 /** How long cached tags are used if the number of messages has changed, and how long otherwise. */
@@ -18,7 +18,7 @@ interface ReadTags {
   readonly atMs: number;
 }
 
-export class LargeBooks {
+export class LargeUnackedSets {
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
   #known = new Map<string, ReadTags>();
@@ -29,9 +29,9 @@ export class LargeBooks {
   }
 
   /** Adds the tags that a reading left out. Throws `BrokerUnavailable`. */
-  async complete(books: readonly BookTags[], nowMs: number): Promise<readonly BookTags[]> {
+  async complete(unackedSets: readonly UnackedSetTags[], nowMs: number): Promise<readonly UnackedSetTags[]> {
     const known = new Map<string, ReadTags>();
-    for (const { name, count, tags } of books) {
+    for (const { name, count, tags } of unackedSets) {
       if (tags.length >= count) continue;
       const before = this.#known.get(name);
       const forMs = before?.count === count ? UNCHANGED_MS : CHANGED_MS;
@@ -39,11 +39,11 @@ export class LargeBooks {
       known.set(name, isFresh ? before : { tags: await this.#read(name), count, atMs: nowMs });
     }
     this.#known = known;
-    return books.map((book) => ({ ...book, tags: known.get(book.name)?.tags ?? book.tags }));
+    return unackedSets.map((unackedSet) => ({ ...unackedSet, tags: known.get(unackedSet.name)?.tags ?? unackedSet.tags }));
   }
 
   async #read(name: string): Promise<readonly string[]> {
-    const index = this.#keys.book(name).unackedIndex;
+    const index = this.#keys.unackedSet(name).unackedIndex;
     const tags = new Set<string>();
     // From the newest to the oldest, so that a message that is removed meanwhile does not cause another to be skipped.
     for (let at = 0; ; at += TAGS_A_CALL) {

@@ -19,7 +19,7 @@ import type { Census } from '../census.ts';
 import { RedisKeyQueues } from '../key-lines/redis-lines.ts';
 import { messageId, messageStepId } from '../message-text.ts';
 import { answered } from './answered.ts';
-import { CeleryBooks } from './celery-books.ts';
+import { UnackedSets } from './celery-books.ts';
 import { GoneWorkers } from './gone-workers.ts';
 import { heldEntries } from './held-entries.ts';
 import { QueueLists } from './queue-lists.ts';
@@ -72,7 +72,7 @@ export class RedisBroker implements Broker {
   readonly #lists: QueueLists;
   readonly #inquiry: RedisInquiry;
   readonly #gone: GoneWorkers;
-  readonly #books: CeleryBooks;
+  readonly #unackedSets: UnackedSets;
   readonly #schedule: RedisSchedule;
   readonly #keyQueues: RedisKeyQueues;
 
@@ -82,7 +82,7 @@ export class RedisBroker implements Broker {
     this.#lists = lists ?? new QueueLists({ client, prefix, told });
     const ports = { client, keys: this.#keys, lists: this.#lists };
     this.#gone = new GoneWorkers(ports);
-    this.#books = new CeleryBooks(ports);
+    this.#unackedSets = new UnackedSets(ports);
     this.#schedule = new RedisSchedule({ client, prefix, lists: this.#lists });
     this.#keyQueues = new RedisKeyQueues({ client, prefix, lists: this.#lists });
     this.#inquiry = new RedisInquiry({ client, prefix, settleMs });
@@ -152,7 +152,7 @@ export class RedisBroker implements Broker {
     if (areWhole) return withdrawn;
     // A worker of a pool may terminate a task that is marked, so those that have started get no mark.
     const begun = new Set<string>();
-    await this.#findInBooks(ids, begun);
+    await this.#findInUnackedSets(ids, begun);
     const left = [...ids].filter((id) => !withdrawn.has(id) && !begun.has(id));
     for (const part of requestsOf(left)) {
       await this.#mark(part);
@@ -187,12 +187,12 @@ export class RedisBroker implements Broker {
           ['EXPIRE', lives, RETIRED_SECONDS],
         ]),
       );
-    const ofCelery = await this.#books.close(podUid, upTo === undefined ? Infinity : upTo + 1, end);
+    const ofCelery = await this.#unackedSets.close(podUid, upTo === undefined ? Infinity : upTo + 1, end);
     return ofCelery + (await this.restoreGone(podUid, end));
   }
 
   async takeBack(podUid: string): Promise<number> {
-    return (await this.#books.empty(podUid, 'Stopped')) + (await this.#gone.takeBack(podUid));
+    return (await this.#unackedSets.empty(podUid, 'Stopped')) + (await this.#gone.takeBack(podUid));
   }
 
   async rest(podUids: readonly string[], forMs: number): Promise<void> {
@@ -235,12 +235,12 @@ export class RedisBroker implements Broker {
     const missing = [...ids].filter((id) => !found.has(id));
     for (const id of await this.#keyQueues.find(queue, missing)) found.add(id);
     await this.#findHeld(this.#keys.unacked, ids, found);
-    await this.#findInBooks(ids, found);
+    await this.#findInUnackedSets(ids, found);
     for (const id of await this.#schedule.find(ids)) found.add(id);
   }
 
-  async #findInBooks(ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
-    for (const { name } of await this.#books.list()) await this.#findHeld(this.#keys.book(name).unacked, ids, found);
+  async #findInUnackedSets(ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
+    for (const { name } of await this.#unackedSets.list()) await this.#findHeld(this.#keys.unackedSet(name).unacked, ids, found);
   }
 
   async #findHeld(unacked: string, ids: ReadonlySet<string>, found: Set<string>): Promise<void> {

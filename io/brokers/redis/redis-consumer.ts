@@ -185,8 +185,8 @@ class ConsumerOnRedis implements RedisConsumer {
     const args = deliveries.toReversed().flatMap(({ tag, queue, text }) => {
       return [tag, this.#lists.listFor(queue, messagePriority(text)), this.#keys.bell(queue), text];
     });
-    const books = [this.#keys.unacked, this.#keys.unackedIndex];
-    await answered(handBackAll.run(this.#options.client, books, args)).catch(this.#doubt);
+    const recordKeys = [this.#keys.unacked, this.#keys.unackedIndex];
+    await answered(handBackAll.run(this.#options.client, recordKeys, args)).catch(this.#doubt);
   }
 
   /**

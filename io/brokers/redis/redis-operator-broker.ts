@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { SOON_MS } from '#core/scaling/starting-soon.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { isOwnBook } from '../celery-book.ts';
+import { ownsUnackedSet } from '../celery-book.ts';
 import { RedisKeyQueues } from '../key-lines/redis-lines.ts';
 import type { BrokerTraits, OperatorBroker } from '../operator-broker.ts';
 import { revokesOnRedis } from '../revokes/redis-revokes.ts';
@@ -109,7 +109,7 @@ function depthReaders(
     ...lists.listsOf(queue, separators),
     `${keys.keyQueues(queue)}texts`,
   ];
-  let bookKeys: readonly string[] = [];
+  let unackedSetKeys: readonly string[] = [];
   return {
     readDepths: async ({ queues, podUids }) => {
       await lists.learn(queues);
@@ -117,15 +117,15 @@ function depthReaders(
         readBrokerDepths(client, prefix, { queues, podUids, separators: lists.separators(queues) }),
         schedule.count(queues),
       ]);
-      bookKeys = read.books.map(({ name }) => keys.book(name).unacked);
-      const own = read.books.filter(({ name, silentSeconds }) => isOwnBook(name, cluster, silentSeconds));
+      unackedSetKeys = read.books.map(({ name }) => keys.unackedSet(name).unacked);
+      const own = read.books.filter(({ name, silentSeconds }) => ownsUnackedSet(name, cluster, silentSeconds));
       const depths = withCelery(read, await holdings.count(own, Date.now()));
       return { ...depths, schedule: scheduled, unread: unreadOf(depths.lists, lists) };
     },
     hasMessages: async (queues) => {
       const separators = lists.separators(queues);
       const waiting = queues.flatMap((queue) => waitingKeys(queue, separators));
-      return (await answered(client.exists([keys.unacked, ...bookKeys, ...waiting]))) > 0;
+      return (await answered(client.exists([keys.unacked, ...unackedSetKeys, ...waiting]))) > 0;
     },
     messageKeysOf: (queue) => ({
       waiting: waitingKeys(queue),

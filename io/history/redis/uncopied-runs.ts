@@ -2,7 +2,7 @@
 import { encodePast, parseSummary } from '#core/history/past-run.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import { KeptCosts } from '../../cost/kept-costs.ts';
-import { bookedWithinMs, pastWithCosts } from '../../cost/with-costs.ts';
+import { costSettlesWithinMs, pastWithCosts } from '../../cost/with-costs.ts';
 import type { CopiedRun } from '../postgres/postgres-history.ts';
 import { historyKeys } from './history-keys.ts';
 import { unpackDetails } from './packed-details.ts';
@@ -24,7 +24,7 @@ export async function readUncopied(location: HistoryLocation, most: number): Pro
   const { client, prefix, namespaceUid } = location;
   const keys = historyKeys(prefix, namespaceUid);
   // A run that has just ended is left until its cost is final.
-  const isFresh = (name: string): boolean => Math.abs(Date.now() - Number(name.split(' ')[1])) < bookedWithinMs;
+  const isFresh = (name: string): boolean => Math.abs(Date.now() - Number(name.split(' ')[1])) < costSettlesWithinMs;
   const names = (await answered(client.srandmember(keys.uncopied, most))).filter((name) => !isFresh(name));
   // If a run has ended twice, the later end is sorted last and wins.
   const ends = names

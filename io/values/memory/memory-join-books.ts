@@ -3,9 +3,9 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { slotOfField } from '#core/workflow/state/kept-field.ts';
 import type { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
-import type { JoinBooks } from '../join-books.ts';
+import type { JoinCounter } from '../join-books.ts';
 
-export class MemoryJoinBooks implements JoinBooks {
+export class MemoryJoinCounter implements JoinCounter {
   readonly #runs: Pick<MemoryRunStore, 'read'>;
   readonly #counts = new Map<string, number>();
 

@@ -5,14 +5,14 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { countJoinedLua } from '#io/brokers/lua-scripts.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import { withReserve } from '../../redis/full-redis.ts';
-import type { JoinBooks } from '../join-books.ts';
+import type { JoinCounter } from '../join-books.ts';
 
 /** The key of a run's join counts, a hash under the result prefix. */
 export function joinCountsKey(run: string): string {
   return `arp:j:${run}`;
 }
 
-export class RedisJoinBooks implements JoinBooks {
+export class RedisJoinCounter implements JoinCounter {
   readonly #redis: Redis;
   readonly #prefix: string;
 

@@ -24,7 +24,7 @@ export interface LeftValues {
  * The runs that may have objects in the value store. Workers register a run before they store its first value, so that
  * the operator finds what it has to delete without listing the store.
  */
-export class ValueBooks {
+export class ValueIndex {
   readonly #redis: Redis;
   readonly #key: string;
   readonly #leftKey: string;
@@ -81,13 +81,13 @@ export class ValueBooks {
 }
 
 /** Wraps a value store, and keeps the index up to date. */
-export class BookedValueStore implements ValueStore {
+export class IndexedValueStore implements ValueStore {
   readonly #store: ValueStore;
-  readonly #books: ValueBooks;
+  readonly #index: ValueIndex;
 
-  constructor(store: ValueStore, books: ValueBooks) {
+  constructor(store: ValueStore, index: ValueIndex) {
     this.#store = store;
-    this.#books = books;
+    this.#index = index;
   }
 
   get url(): string {
@@ -110,12 +110,12 @@ export class BookedValueStore implements ValueStore {
   /** Removes the objects first, so that after a failure the run is still in the index. */
   async removeRun(run: string): Promise<void> {
     await this.#store.removeRun(run);
-    await this.#books.remove(run);
+    await this.#index.remove(run);
   }
 
   async #enter(run: string): Promise<void> {
     try {
-      await this.#books.enter(run);
+      await this.#index.enter(run);
     } catch (error) {
       throw new ValueStoreFailure(`the Redis of the results did not answer: ${(error as Error).message}`, {
         cause: error,

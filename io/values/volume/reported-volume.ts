@@ -1,5 +1,5 @@
 import { errorText } from '#core/base/error-text.ts';
-import type { ValueBooks } from '../redis/value-books.ts';
+import type { ValueIndex } from '../redis/value-books.ts';
 import type { ValueStore } from '../value-store.ts';
 
 /**
@@ -7,12 +7,12 @@ import type { ValueStore } from '../value-store.ts';
  * workers mount the volume. Only the worker that reported an error clears it: another worker's small value may still
  * fit.
  */
-export function reportedVolume(volume: ValueStore, books: Pick<ValueBooks, 'setVolumeError'>): ValueStore {
+export function reportedVolume(volume: ValueStore, index: Pick<ValueIndex, 'setVolumeError'>): ValueStore {
   let hasReported = false;
   const report = async (text?: string): Promise<void> => {
     hasReported = text !== undefined;
     // The report expires by itself, and failing to write it must not fail the task.
-    await books.setVolumeError(text).catch(() => undefined);
+    await index.setVolumeError(text).catch(() => undefined);
   };
   return {
     url: volume.url,

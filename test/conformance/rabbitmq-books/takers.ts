@@ -8,7 +8,7 @@ import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { tagHead } from '#io/brokers/delivery-tag.ts';
 import { attemptKey } from '#io/brokers/message-text.ts';
 import { callOf } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
-import { MessageBooks, type TaggedMessage, type Verdict } from '#io/brokers/rabbitmq/held-messages/message-books.ts';
+import { InFlightRecorder, type TaggedMessage, type Verdict } from '#io/brokers/rabbitmq/held-messages/message-books.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { unpackProgram } from '../../released/program-archive.ts';
 import { boundToParent } from '../../support/bound-process.ts';
@@ -39,7 +39,7 @@ export interface CurrentTaker extends Taker {
 
 export async function typeScriptTaker(client: Redis, podUid: string): Promise<CurrentTaker> {
   const head = `${tagHead(`${podUid}.${await client.incr(keys.counter(podUid))}`)}${queue}:`;
-  const books = new MessageBooks({ client, keys, podUid, resultPrefix: '' });
+  const books = new InFlightRecorder({ client, keys, podUid, resultPrefix: '' });
   const held = new Map<string, TaggedMessage>();
   let number = 0;
   return {

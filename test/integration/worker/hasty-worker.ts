@@ -1,6 +1,6 @@
 import { setTimeout as rest } from 'node:timers/promises';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
-import { MessageBooks } from '#io/brokers/rabbitmq/held-messages/message-books.ts';
+import { InFlightRecorder } from '#io/brokers/rabbitmq/held-messages/message-books.ts';
 import { QueuesFeed } from '#io/brokers/rabbitmq/queues-feed.ts';
 
 /**
@@ -12,7 +12,7 @@ import { QueuesFeed } from '#io/brokers/rabbitmq/queues-feed.ts';
 const HEARD_WITHIN_MS = 5_000;
 
 const take = Reflect.get<QueuesFeed, 'take'>(QueuesFeed.prototype, 'take');
-const enter = Reflect.get<MessageBooks, 'enter'>(MessageBooks.prototype, 'enter');
+const enter = Reflect.get<InFlightRecorder, 'enter'>(InFlightRecorder.prototype, 'enter');
 
 QueuesFeed.prototype.take = async function (this: QueuesFeed, ...given) {
   const deliveries = await take.apply(this, given);
@@ -20,7 +20,7 @@ QueuesFeed.prototype.take = async function (this: QueuesFeed, ...given) {
   return deliveries;
 };
 
-MessageBooks.prototype.enter = async function (this: MessageBooks, messages) {
+InFlightRecorder.prototype.enter = async function (this: InFlightRecorder, messages) {
   if (messages.some(({ tag }) => parseTag(tag)?.n === 1)) {
     await rest(HEARD_WITHIN_MS);
     process.kill(process.pid, 'SIGKILL');

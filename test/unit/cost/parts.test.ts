@@ -5,8 +5,8 @@ import { followWorker, type FollowedWorker } from '#core/attempts/fold/follow-wo
 import { judgeSilence } from '#core/attempts/fold/silent-worker.ts';
 import type { AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { bookIdle, type SeenPod } from '#core/cost/book-idle.ts';
-import { bookWork, type PodWork } from '#core/cost/book-work.ts';
+import { chargeIdleTime, type SeenPod } from '#core/cost/book-idle.ts';
+import { chargeWork, type PodWork } from '#core/cost/book-work.ts';
 import { Charges, costParts } from '#core/cost/charges.ts';
 import { openAccount, type Hold, type PodAccount, type PodSize } from '#core/cost/pod-account.ts';
 import { packRunCost, runCostIn, showRunCost, unpackRunCost, withCharges } from '#core/cost/run-cost.ts';
@@ -84,7 +84,7 @@ class Lab {
   /** `pod` is null for one that has gone unseen. */
   look(second: number, pod: Partial<SeenPod> | null = {}): this {
     const usual = { ...this.#size, sinceMs: at(0), endedAtMs: undefined, mayBeBusy: false, hasWorked: false };
-    const next = bookIdle(new Map([['pod', this.#account]]), {
+    const next = chargeIdleTime(new Map([['pod', this.#account]]), {
       ...{ charges: this.charges, nowMs: at(second), overflowedAtMs: 0 },
       ...{ podNamed: () => (pod === null ? undefined : { ...usual, ...pod }) },
       ...{ holdsOf: () => this.holds, isLive: () => this.isLive },
@@ -113,7 +113,7 @@ class Lab {
 
   #book(second: number, work: PodWork): this {
     const books = { charges: this.charges, nowMs: at(second), startOfRun: () => at(this.runsBegan) };
-    this.#account = JSON.parse(JSON.stringify(bookWork(this.#account, work, books))) as PodAccount;
+    this.#account = JSON.parse(JSON.stringify(chargeWork(this.#account, work, books))) as PodAccount;
     return this;
   }
 }

@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
-import { BookedValueStore, ValueBooks } from '#io/values/redis/value-books.ts';
+import { IndexedValueStore, ValueIndex } from '#io/values/redis/value-books.ts';
 
 test('a value is found again if its run was removed while it was being stored', async () => {
   const entered = new Set<string>();
@@ -11,7 +11,7 @@ test('a value is found again if its run was removed while it was being stored', 
     srem: (_key: string, run: string) => Promise.resolve(entered.delete(run)),
     smembers: () => Promise.resolve([...entered]),
   } as unknown as Redis;
-  const books = new ValueBooks(redis, '');
+  const books = new ValueIndex(redis, '');
   class SlowStore extends MemoryValueStore {
     override async put(...args: Parameters<MemoryValueStore['put']>): Promise<void> {
       await operator.removeRun('run');
@@ -19,9 +19,9 @@ test('a value is found again if its run was removed while it was being stored', 
     }
   }
   const store = new SlowStore();
-  const operator = new BookedValueStore(store, books);
+  const operator = new IndexedValueStore(store, books);
   const place = { run: 'run', digest: 'abc' };
-  await new BookedValueStore(store, books).put(place, Buffer.from('1'));
+  await new IndexedValueStore(store, books).put(place, Buffer.from('1'));
   expect(await books.runs()).toEqual(['run']);
   await operator.removeRun('run');
   expect(await store.get(place)).toBeUndefined();

@@ -158,7 +158,7 @@ describe('the metrics', () => {
     const charges = new Charges();
     charges.ofPool('gpu').gpus.runsIdle = 2_000;
     charges.ofStep('run', 1, 'train').gpuIdleMs = 2_000;
-    prometheus.costBooked('team', charges);
+    prometheus.costCharged('team', charges);
     prometheus.cacheUsed('team', { hit: 1, miss: 1, bypassed: 0, stored: 1, refused: 0, evicted: 0 });
     prometheus.depthsRead('team', 0.001);
     prometheus.callsMerged(queue, 2);

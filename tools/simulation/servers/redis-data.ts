@@ -4,7 +4,7 @@ import type { Publication } from '#io/brokers/broker.ts';
 import type { NewPastRun } from '#io/history/redis/redis-history.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
-import { MemoryJoinBooks } from '#io/values/memory/memory-join-books.ts';
+import { MemoryJoinCounter } from '#io/values/memory/memory-join-books.ts';
 import { MemoryInquiries } from '../stores/memory-inquiries.ts';
 import { MemoryObjectlessStore } from '../stores/memory-objectless-store.ts';
 import { FakeChords } from './fake-chords.ts';
@@ -18,7 +18,7 @@ export interface RedisData {
   readonly results: FakeResults;
   readonly chords: FakeChords;
   readonly cache: MemoryCacheStore;
-  readonly joins: MemoryJoinBooks;
+  readonly joins: MemoryJoinCounter;
   readonly inquiries: MemoryInquiries;
   readonly objectless: MemoryObjectlessStore;
   /** The history, by the UIDs of the runs. */
@@ -47,7 +47,7 @@ export function emptyData(nowMs: () => number, pushed: (message: string, queue: 
     runs,
     broker,
     inquiries,
-    joins: new MemoryJoinBooks(runs),
+    joins: new MemoryJoinCounter(runs),
     pastRuns: new Map(),
     results,
     chords,

@@ -67,7 +67,7 @@ interface Asked extends TaggedMessage {
   readonly knowsLoss?: boolean;
 }
 
-export interface MessageBooksOptions {
+export interface InFlightRecorderOptions {
   readonly client: Redis;
   readonly keys: BrokerKeys;
   readonly podUid: string;
@@ -76,16 +76,16 @@ export interface MessageBooksOptions {
 }
 
 /** The in-flight record of one worker on RabbitMQ. Methods throw `BrokerUnavailable` and nothing else. */
-export class MessageBooks {
+export class InFlightRecorder {
   readonly #client: Redis;
-  readonly #book: readonly string[];
+  readonly #recordKeys: readonly string[];
   /** The scripts' argument `worker` (`calls.lua`). The script that finishes messages needs fewer of its fields. */
   readonly #worker: string;
   readonly #finisher: string;
 
-  constructor({ client, keys, podUid, resultPrefix }: MessageBooksOptions) {
+  constructor({ client, keys, podUid, resultPrefix }: InFlightRecorderOptions) {
     this.#client = client;
-    this.#book = [keys.unacked, keys.unackedIndex];
+    this.#recordKeys = [keys.unacked, keys.unackedIndex];
     const finisher = { prefix: keys.list(''), bookReturns: true, resultIsLast: true, olderFormat: 'Attempts' };
     const results = resultKeyPrefixesOf(resultPrefix)[0] + resultKeyPrefix;
     this.#finisher = JSON.stringify(finisher);
@@ -115,7 +115,7 @@ export class MessageBooks {
   async finish(finished: readonly Finished[]): Promise<void> {
     if (finished.length === 0) return;
     const messages = finished.map(({ tag, call, overSeconds, leavesBook }) => ({ tag, call, overSeconds, leavesBook }));
-    await answered(finish.run(this.#client, this.#book, [this.#finisher, JSON.stringify({ messages })]));
+    await answered(finish.run(this.#client, this.#recordKeys, [this.#finisher, JSON.stringify({ messages })]));
   }
 
   async #enter(asked: readonly Asked[]): Promise<readonly Entered[]> {
@@ -139,7 +139,7 @@ export class MessageBooks {
       JSON.stringify(request),
       ...messages.map((each) => (each.isLined === true && script === take ? '' : heldEntry(each))),
     ];
-    return JSON.parse((await answered(script.run(this.#client, this.#book, args))) as string) as T[];
+    return JSON.parse((await answered(script.run(this.#client, this.#recordKeys, args))) as string) as T[];
   }
 }
 

@@ -6,7 +6,7 @@ import type { Publication, Settlement } from '../../broker.ts';
 import { attemptKey, endsWithResult } from '../../message-text.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from '../amqp-transport.ts';
 import { callOf, type Call } from './call-of.ts';
-import { MessageBooks, overSeconds, type MessageBooksOptions, type TaggedMessage } from './message-books.ts';
+import { InFlightRecorder, overSeconds, type InFlightRecorderOptions, type TaggedMessage } from './message-books.ts';
 import { RecentEnds } from './recent-ends.ts';
 
 export interface Taken extends TaggedMessage {
@@ -17,14 +17,14 @@ export interface Taken extends TaggedMessage {
   readonly isParked?: boolean;
 }
 
-export interface TakenMessagesOptions extends MessageBooksOptions {
+export interface TakenMessagesOptions extends InFlightRecorderOptions {
   readonly transport: Pick<AmqpTransport, 'feed'>;
   readonly queues: readonly string[];
 }
 
 /** The messages that belong to this worker, or will once Redis has recorded them. */
 export class TakenMessages {
-  readonly books: MessageBooks;
+  readonly recorder: InFlightRecorder;
   readonly feed: AmqpFeed;
   readonly byTag: ChurnMap<string, Taken> = new ChurnMap();
   /**
@@ -35,7 +35,7 @@ export class TakenMessages {
   readonly #recent = new RecentEnds();
 
   constructor(options: TakenMessagesOptions) {
-    this.books = new MessageBooks(options);
+    this.recorder = new InFlightRecorder(options);
     this.feed = options.transport.feed(options.queues, () => {
       this.recordEnded(this.#recent.takeAll(), overSeconds.unheard).catch(() => undefined);
     });
@@ -77,12 +77,12 @@ export class TakenMessages {
     });
     this.answer(done, 'Done');
     // If this fails, the call still has no holder, since its tag is gone.
-    this.books.finish(finished).catch(() => undefined);
+    this.recorder.finish(finished).catch(() => undefined);
   }
 
   /** Records that the tasks of these messages have ended, and for how long their copies are dropped. */
   recordEnded(messages: readonly Pick<Taken, 'tag' | 'call'>[], seconds: number): Promise<void> {
-    return this.books.finish(messages.map(({ tag, call }) => ({ tag, call, overSeconds: seconds })));
+    return this.recorder.finish(messages.map(({ tag, call }) => ({ tag, call, overSeconds: seconds })));
   }
 
   /**
@@ -101,12 +101,12 @@ export class TakenMessages {
   /** See `RabbitConsumer.findLost`. */
   async findLost(tags: readonly string[]): Promise<readonly string[]> {
     const asked = tags.flatMap((tag) => this.find(tag));
-    const kept = new Set(await this.books.keep(asked));
+    const kept = new Set(await this.recorder.keep(asked));
     this.release(asked.filter((each) => !kept.has(each)));
     // Redis may have restored a message whose task has ended meanwhile. Nobody else would ever remove it.
     const ended = [...kept].filter(({ tag }) => !this.byTag.has(tag));
     const leaving = ended.map(({ tag, call }) => ({ tag, call, overSeconds: overSeconds.notOver, leavesBook: true }));
-    await this.books.finish(leaving).catch(() => undefined);
+    await this.recorder.finish(leaving).catch(() => undefined);
     return tags.filter((tag) => !this.byTag.has(tag));
   }
 

@@ -23,11 +23,11 @@ export interface RedisDepthsWanted extends DepthsWanted {
 
 export interface RedisDepths extends Omit<BrokerDepths, 'unread'> {
   /** The unacked sets of Celery workers. `taken` does not count their messages. */
-  readonly books: readonly BookTags[];
+  readonly books: readonly UnackedSetTags[];
 }
 
 /** The tags of the messages that one Celery worker holds. */
-export interface BookTags {
+export interface UnackedSetTags {
   readonly name: string;
   readonly count: number;
   /** Empty if there are too many to read in one call. */
@@ -87,7 +87,7 @@ interface ReplyOnWorkers {
 function ofWorkers(reply: ReplyOnWorkers): Omit<RedisDepths, keyof Omit<Reply, keyof ReplyOnWorkers>> {
   const { taken, books = [], leases = [], resting = [], unknown = [], rules = [], keptFailures = [] } = reply;
   return {
-    books: books.map(parseBookTags),
+    books: books.map(parseUnackedSetTags),
     linedQueues: new Set(reply.linedQueues),
     servedElsewhere: new Set(reply.servedElsewhere),
     ...(taken === undefined ? {} : { taken: parseTaken(taken) }),
@@ -114,7 +114,7 @@ function parseStoredRules(rules: Flat, failed: Flat): ReadonlyMap<string, Stored
   return stored;
 }
 
-function parseBookTags([name, silent, count, ...tags]: Flat): BookTags {
+function parseUnackedSetTags([name, silent, count, ...tags]: Flat): UnackedSetTags {
   const silentSeconds = silent === '' ? {} : { silentSeconds: Number(silent) };
   return { name: String(name), count: Number(count), tags: tags.map(String), ...silentSeconds };
 }
