@@ -18,7 +18,7 @@ export interface PlannedJoin {
 }
 
 /** The maximum size of the list without a value store. */
-export function roomOf({ isWhole }: PlannedJoin, listBytes: number): number {
+export function maxJoinBytes({ isWhole }: PlannedJoin, listBytes: number): number {
   return isWhole ? listBytes : limits.itemsBytes;
 }
 

@@ -39,12 +39,12 @@ const longestHeaderName = 255;
 export function headersUpTo(mostBytes: number, ofCanvas: SentMessage['headers'] = {}): MessageReading['checkHeaders'] {
   const sizeOf = (headers: Iterable<readonly [string, string]>): number =>
     [...headers].reduce((sum, [name, text]) => sum + name.length + text.length, 0);
-  const room = mostBytes - sizeOf(Object.entries(ofCanvas));
+  const remainingBytes = mostBytes - sizeOf(Object.entries(ofCanvas));
   return (headers, path) => {
     const long = [...headers.keys()].find((name) => utf8Length(name) > longestHeaderName);
     if (long !== undefined)
       throw new Untranslatable(path, `has the header ${named(long)}; give it a name of at most 255 bytes`);
-    if (sizeOf(headers) > room)
+    if (sizeOf(headers) > remainingBytes)
       throw new Untranslatable(path, `has more than ${mostBytes} bytes of headers and stamps; pass them as arguments`);
   };
 }

@@ -26,12 +26,12 @@ export function shownValue(text: JsonText, differs?: Differs): unknown {
  * values are meaningless.
  */
 export function valuesThatFit(): { readonly show: (text: JsonText) => unknown; readonly isFull: () => boolean } {
-  let room: number = limits.shownSpecBytes;
+  let remainingBytes: number = limits.shownSpecBytes;
   const show = (text: JsonText): unknown => {
-    room -= text.length;
-    return room < 0 ? {} : shownValue(text);
+    remainingBytes -= text.length;
+    return remainingBytes < 0 ? {} : shownValue(text);
   };
-  return { show, isFull: () => room < 0 };
+  return { show, isFull: () => remainingBytes < 0 };
 }
 
 function nearest(value: unknown, differs: Differs | undefined): unknown {

@@ -41,8 +41,8 @@ export interface DueRuns {
 export function dueAtMs(timeMs: number, { schedule, timetable }: Omit<DueFacts, 'nowMs'>): number {
   const jitterMs = parseDurationMs(schedule.spec.jitter ?? '') ?? 0;
   if (jitterMs === 0) return timeMs;
-  const roomMs = Math.min(jitterMs, (timetable.after(timeMs) ?? Infinity) - timeMs);
-  return timeMs + Math.floor((chanceOf(`${timeMs} ${schedule.metadata.uid}`) * roomMs) / 1_000) * 1_000;
+  const maxJitterMs = Math.min(jitterMs, (timetable.after(timeMs) ?? Infinity) - timeMs);
+  return timeMs + Math.floor((chanceOf(`${timeMs} ${schedule.metadata.uid}`) * maxJitterMs) / 1_000) * 1_000;
 }
 
 /** Applies `missed` and `startingDeadline` to the times after the cursor that are due. */

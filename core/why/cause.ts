@@ -7,7 +7,7 @@ import { appendCommand, pluginCommand } from './commands.ts';
 import { keyHold } from './key-waits.ts';
 import { queueLocationOf, poolsByQueue, queuesByLocation } from './look-up.ts';
 import { faultCause, poolStop, poolStops } from './pool-stop.ts';
-import { fullPool, hasRoom, slotsText, startingPods } from './pool-room.ts';
+import { fullPool, poolHasFreeSlot, slotsText, startingPods } from './pool-room.ts';
 import { connectionTrouble, valueStoreTrouble } from './queue-trouble.ts';
 import { conditionOf, holdsUp, type Cause, type PoolSeen, type QueueSeen, type Surroundings } from './why.ts';
 
@@ -106,10 +106,10 @@ function poolsThatCouldServe(queue: QueueSeen, around: Surroundings): readonly P
 
 /** Returns the cause if some pools can take the tasks, but not fast enough. */
 function paceOf(queue: QueueSeen, able: readonly PoolSeen[], around: Surroundings): Cause {
-  const roomy = able.find((pool) => hasRoom(pool, queue));
+  const roomy = able.find((pool) => poolHasFreeSlot(pool, queue));
   const limit = rateLimit(queue, able, roomy !== undefined);
   if (limit !== undefined) return limit;
-  if (roomy !== undefined) return inSpiteOfRoom(queue, roomy);
+  if (roomy !== undefined) return causeDespiteFreeSlot(queue, roomy);
   const starting = able.map((pool) => startingPods(pool, around)).find((cause) => cause !== undefined);
   const full = able.flatMap((pool) => fullPool(pool, around) ?? []);
   // A worker's slot stays busy while it tries to store a result.
@@ -117,13 +117,13 @@ function paceOf(queue: QueueSeen, able: readonly PoolSeen[], around: Surrounding
   return starting ?? busy ?? unknown('its pools have not reported their slots');
 }
 
-function inSpiteOfRoom(queue: QueueSeen, pool: PoolSeen): Cause {
+function causeDespiteFreeSlot(queue: QueueSeen, pool: PoolSeen): Cause {
   const { rateOut = '0/m' } = queue.status ?? {};
-  const room = `WorkerPool ${pool.metadata.name} has ${slotsText(pool)}`;
+  const slotsFact = `WorkerPool ${pool.metadata.name} has ${slotsText(pool)}`;
   return (
     keyHold(queue, true) ??
     etaPermitsCause(queue) ??
-    (rateOut === '0/m' ? unknown(room) : { cause: 'Backlog', sentence: `workers take ${rateOut}, and ${room}` })
+    (rateOut === '0/m' ? unknown(slotsFact) : { cause: 'Backlog', sentence: `workers take ${rateOut}, and ${slotsFact}` })
   );
 }
 

@@ -8,9 +8,9 @@ import { counted, type Cause, type QueueSeen, type Why } from './why.ts';
  * Returns the cause if `perKey` or `unique` blocks the tasks of a queue. The message names no key, because everybody
  * who can see the queue may read it.
  */
-export function keyHold(queue: QueueSeen, hasRoom: boolean): Cause | undefined {
+export function keyHold(queue: QueueSeen, hasFreeSlot: boolean): Cause | undefined {
   const { parked = 0, startable } = queue.status ?? {};
-  const isHeld = parked > 0 && (startable === 0 || (hasRoom && (startable ?? 0) < parked && fitsQueue(queue)));
+  const isHeld = parked > 0 && (startable === 0 || (hasFreeSlot && (startable ?? 0) < parked && fitsQueue(queue)));
   return isHeld ? rulesOf(queue) : undefined;
 }
 

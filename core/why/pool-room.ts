@@ -13,7 +13,7 @@ function wantsMorePods(pool: PoolSeen): boolean {
  * Whether a pool has a free slot for a task of this queue. With short tasks, a slot is often observed free for a
  * moment. So a busy pool at its maximum size counts as full, unless the queue has a limit that may keep the slot free.
  */
-export function hasRoom(pool: PoolSeen, { spec }: QueueSeen): boolean {
+export function poolHasFreeSlot(pool: PoolSeen, { spec }: QueueSeen): boolean {
   const { busy = 0, free = 0 } = pool.status?.slots ?? {};
   const isLimited = (spec.rateLimit ?? spec.maxInFlight) !== undefined;
   return free > 0 && (isLimited || busy === 0 || !wantsMorePods(pool));

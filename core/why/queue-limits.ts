@@ -45,12 +45,12 @@ const nearRate = 0.8;
 const seenWithinMs = 30_000;
 
 /** Returns the cause if `rateLimit` holds tasks back: the queue runs at its rate, or its pools could do more. */
-export function rateLimit(queue: QueueSeen, pools: readonly PoolSeen[], hasRoom: boolean): Cause | undefined {
+export function rateLimit(queue: QueueSeen, pools: readonly PoolSeen[], hasFreeSlot: boolean): Cause | undefined {
   const { metadata, spec, status: { rateOut = '' } = {} } = queue;
   if (spec.rateLimit === undefined) return undefined;
   const everyMs = parseRateLimitMs(spec.rateLimit) ?? 0;
   if (rateOut === '0/m' && everyMs <= seenWithinMs) return undefined;
-  if (!isAtRate(rateOut, everyMs) && !hasRoom && !pools.some(isIdleByChoice)) return undefined;
+  if (!isAtRate(rateOut, everyMs) && !hasFreeSlot && !pools.some(isIdleByChoice)) return undefined;
   return {
     cause: 'RateLimit',
     sentence: `rateLimit of TaskQueue ${metadata.name} lets ${spec.rateLimit} begin; lift it only if the tasks may run faster`,

@@ -54,7 +54,7 @@ export interface WaitingSearch {
    * Runs one short step, which finds at most `maxMessages` messages. Undefined when the search is complete. Throws
    * `BrokerUnavailable`.
    */
-  next(room: number): Promise<SearchStep | undefined>;
+  next(maxMessages: number): Promise<SearchStep | undefined>;
   readonly place: SearchPosition;
   /** The task names of the messages seen so far, without scheduled ones. */
   readonly names: NameCounts;

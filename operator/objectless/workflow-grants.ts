@@ -68,7 +68,7 @@ export class WorkflowGrants {
    * Promotes runs that ended without the Workflow that they were promised. They do not count against the queue's limit.
    */
   async payEnded(names: readonly string[], store: ObjectlessStore, audit: RunAudit | undefined): Promise<void> {
-    const room = this.#handOvers.areRefused ? 0 : owedAtOnce - this.#handOvers.size;
+    const capacity = this.#handOvers.areRefused ? 0 : owedAtOnce - this.#handOvers.size;
     const pay = async (name: string): Promise<void> => {
       if ((await audit?.takeOver(name, promote)) === true) return;
       const ended = await store.read(name);
@@ -78,7 +78,7 @@ export class WorkflowGrants {
       const run = promote({ ...ended, objectless: { ...ended.objectless, toldRev: ended.status?.rev } });
       await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Restore', run }));
     };
-    await Promise.all(names.slice(0, Math.max(0, room)).map(pay));
+    await Promise.all(names.slice(0, Math.max(0, capacity)).map(pay));
   }
 
   #allow(candidates: readonly Candidate[], reserveQuota: ReserveQuota): void {

@@ -6,7 +6,7 @@ import type { Hearing } from '#io/results/result-store.ts';
 import { deliver } from './deliver.ts';
 import type { RunDriver } from './driver/run-driver.ts';
 import { doubtLost } from './lost-runs.ts';
-import { InboxRoom } from './memory/inbox-room.ts';
+import { InboxBudget } from './memory/inbox-room.ts';
 import { HoldersWord } from './missing-messages/holders-word.ts';
 import { Sweep } from './missing-messages/sweep.ts';
 import type { Router } from './ports/route.ts';
@@ -26,7 +26,7 @@ export interface ListeningOptions {
 /** The result subscription and the sweep timer of one engine. */
 export class Listening {
   /** The memory budget for unprocessed observations, shared by all runs of the engine. */
-  readonly room: InboxRoom;
+  readonly room: InboxBudget;
   readonly #ports: RunPorts;
   readonly #options: ListeningOptions;
   readonly #holders: HoldersWord;
@@ -42,7 +42,7 @@ export class Listening {
   constructor(ports: RunPorts, options: ListeningOptions) {
     this.#ports = ports;
     this.#options = options;
-    this.room = new InboxRoom(ports.seenBytes, ports.memory?.seen);
+    this.room = new InboxBudget(ports.seenBytes, ports.memory?.seen);
     const find = (run48: string): RunDriver | undefined => options.drivers.get(run48);
     this.#holders = new HoldersWord(ports, {
       find,

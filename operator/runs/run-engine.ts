@@ -94,7 +94,7 @@ export class RunEngine {
     this.#window = new Window({
       clock: ports.clock,
       capacityOf: ports.capacityOf,
-      onRoom: (uids) => {
+      onCapacity: (uids) => {
         for (const uid of uids) this.#byUid.get(uid)?.schedule();
       },
     });

@@ -78,8 +78,8 @@ export class LeaseKeeper implements LeaseTracker, Heart {
     }, SEND_WITHIN_MS).unref();
   }
 
-  hasRoomFor(room: number | undefined): void {
-    this.#post({ kind: 'Room', room });
+  reportCapacity(capacity: number | undefined): void {
+    this.#post({ kind: 'Room', room: capacity });
   }
 
   goOnline(): void {

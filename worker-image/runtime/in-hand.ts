@@ -154,7 +154,7 @@ export class InHand {
 
   /** Reports how many tasks may run beside suspects. The autoscaler must not count capacity that has to stay unused. */
   #reportCapacity(): void {
-    this.#options.ports.lease.hasRoomFor?.(this.#atOnce.size === 0 ? undefined : this.atOnce);
+    this.#options.ports.lease.reportCapacity?.(this.#atOnce.size === 0 ? undefined : this.atOnce);
   }
 
   #release(delivery: Delivery): void {

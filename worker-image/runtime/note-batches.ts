@@ -51,7 +51,7 @@ export class AttemptEventBatcher {
   #batchOf(attempts: readonly ReportedAttempt[], running: readonly AttemptEvent[] | undefined, atMs: number): AttemptEventBatch {
     const tracebacks = Object.fromEntries(
       attempts
-        .filter(({ note, traceback }) => traceback !== undefined && this.#hasRoomForTraceback(note))
+        .filter(({ note, traceback }) => traceback !== undefined && this.#takeTracebackQuota(note))
         .map(({ note, traceback = '' }) => [note.id, cutText(traceback, eventLimits.tracebackCharacters)]),
     );
     const lostSinceMs = this.#lostSinceMs;
@@ -61,7 +61,7 @@ export class AttemptEventBatcher {
     return { atMs, ...this.#writer, serial: this.#serial, ...defined({ lostSinceMs, running }), tracebacks, notes: events };
   }
 
-  #hasRoomForTraceback({ task, error = '' }: AttemptEvent): boolean {
+  #takeTracebackQuota({ task, error = '' }: AttemptEvent): boolean {
     if (this.#tracebacks.length >= eventLimits.tracebacks) return false;
     const kind = `${task} ${error.split('(')[0] ?? ''}`;
     if (this.#tracebacks.filter((each) => each === kind).length >= eventLimits.tracebacksOfKind) return false;

@@ -21,7 +21,7 @@ export interface RateLimitsOptions {
   readonly delayed: Delayed;
   readonly clock: WorkerClock;
   /** Whether a slot is free. */
-  readonly hasRoom: () => boolean;
+  readonly hasFreeSlot: () => boolean;
   /** Starts a message that the limit now allows. */
   readonly begin: (delivery: Delivery) => void;
   readonly handBack: (deliveries: readonly Delivery[]) => void;
@@ -117,7 +117,7 @@ export class RateLimits {
 
   /** If no slot is free, all waiting messages are requeued in order: other workers may have capacity. */
   #startNext(task: string, limit: Limit): void {
-    const { clock, delayed, begin, hasRoom, handBack } = this.#options;
+    const { clock, delayed, begin, hasFreeSlot: hasRoom, handBack } = this.#options;
     if (limit.nextMs <= clock.nowMs()) {
       if (hasRoom()) for (const delivery of delayed.takeLimited(task, 0, 1)) begin(delivery);
       else handBack(delayed.takeLimited(task));

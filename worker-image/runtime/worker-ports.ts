@@ -36,7 +36,7 @@ export interface LeaseTracker {
    * Reports how many tasks may run in this worker from now on. Undefined means its full concurrency. Absent where
    * nothing scales the workers.
    */
-  hasRoomFor?(tasks: number | undefined): void;
+  reportCapacity?(tasks: number | undefined): void;
 }
 
 /** Celery's events about the worker itself: `worker-online`, and `worker-heartbeat` every two seconds. */

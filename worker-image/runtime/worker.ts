@@ -67,7 +67,7 @@ export class TaskWorker implements ControlledWorker {
       tasks: ports.tasks,
       delayed: this.delayed,
       clock: ports,
-      hasRoom: () => this.busy < this.#room,
+      hasFreeSlot: () => this.busy < this.#capacity,
       begin: (delivery) => this.#begin(delivery),
       handBack: (deliveries) => void handBack(deliveries, ports),
       isAlone: settings.isAlone === true,
@@ -180,7 +180,7 @@ export class TaskWorker implements ControlledWorker {
   async #consume(): Promise<void> {
     const { log } = this.#ports;
     while (!this.#stop.signal.aborted) {
-      const free = this.#room - this.busy;
+      const free = this.#capacity - this.busy;
       try {
         if (free > 0) await this.#claim(free);
         else await this.#untilSlotFree();
@@ -202,7 +202,7 @@ export class TaskWorker implements ControlledWorker {
     const reach = this.#reach;
     const hasUse = await this.#take(deliveries);
     if (!hasUse && this.#reach <= reach) await pause(this.#ports, TOO_EARLY_MS);
-    else if (consumer.isDrained === true && this.busy < this.#room) await consumer.awaitWork(this.#stop.signal);
+    else if (consumer.isDrained === true && this.busy < this.#capacity) await consumer.awaitWork(this.#stop.signal);
   }
 
   /**
@@ -249,8 +249,8 @@ export class TaskWorker implements ControlledWorker {
 
   /** Returns false if there is no slot for the message: all are in use, or a suspect limits the concurrency. */
   #start(delivery: Delivery, received: Begun): boolean {
-    const room = Math.min(this.#room, delivery.suspicion?.atOnce ?? Infinity);
-    if (received.todo !== 'End' && this.busy >= room) return false;
+    const capacity = Math.min(this.#capacity, delivery.suspicion?.atOnce ?? Infinity);
+    if (received.todo !== 'End' && this.busy >= capacity) return false;
     if (received.todo === 'Run') this.rateLimits.began(received.message);
     this.events.received(delivery, received);
     this.#inHand.handle(delivery, received);
@@ -258,7 +258,7 @@ export class TaskWorker implements ControlledWorker {
   }
 
   /** How many tasks may run at once. */
-  get #room(): number {
+  get #capacity(): number {
     return Math.min(this.settings.concurrency, this.#inHand.atOnce);
   }
 

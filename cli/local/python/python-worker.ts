@@ -129,15 +129,15 @@ export class PythonWorker {
 
   #deal(): void {
     if (this.#stop === undefined || this.#isClosed) return;
-    const room = (): number => this.#options.concurrency - this.#out.size;
-    this.#claim(room() - this.#due.length);
-    while (room() > 0 && this.#due.length > 0 && this.#idle.length > 0) {
+    const freeSlots = (): number => this.#options.concurrency - this.#out.size;
+    this.#claim(freeSlots() - this.#due.length);
+    while (freeSlots() > 0 && this.#due.length > 0 && this.#idle.length > 0) {
       const [[job], [idle]] = [this.#due.splice(0, 1), this.#idle.splice(-1)];
       if (job === undefined || idle === undefined) break;
       this.#out.set(job.tag, { job, pid: idle.pid, timers: [], followers: [] });
       idle.give(job);
     }
-    this.#options.processes?.need(Math.min(room(), this.#due.length));
+    this.#options.processes?.need(Math.min(freeSlots(), this.#due.length));
   }
 
   #claim(most: number): void {

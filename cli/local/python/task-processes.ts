@@ -91,8 +91,8 @@ export class TaskProcesses implements JobProcesses {
 
   #grow(): void {
     this.#stopWaiting = undefined;
-    const room = this.#options.most - (this.#alive.size - this.#stopping.size);
-    const lacking = Math.min(this.#needed - this.#starting().length, room) - this.#ordered;
+    const freeCapacity = this.#options.most - (this.#alive.size - this.#stopping.size);
+    const lacking = Math.min(this.#needed - this.#starting().length, freeCapacity) - this.#ordered;
     for (let count = 0; count < lacking; count += 1) {
       this.#ordered += 1;
       this.#order({});

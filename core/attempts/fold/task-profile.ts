@@ -70,7 +70,7 @@ export function nameAttempts(
     ...unseenFor(keptLimits.ageMs),
     ...unseenFor(keptLimits.nameYieldsAfterMs).slice(0, lacking),
   ]);
-  const room = Math.max(0, keptLimits.names - known.size + dropped.size);
-  const named = new Set([...known, ...fresh.slice(0, room)]);
+  const capacity = Math.max(0, keptLimits.names - known.size + dropped.size);
+  const named = new Set([...known, ...fresh.slice(0, capacity)]);
   return { byName: Map.groupBy(attempts, ({ task }) => (named.has(task) ? task : otherTasks)), dropped: [...dropped] };
 }

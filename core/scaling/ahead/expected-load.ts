@@ -3,7 +3,7 @@
 import type { EndingWork, ExpectedWork } from './expected-work.ts';
 
 /** The limits that determine how much of a queue's expected work falls to this pool. */
-export interface QueueRoom {
+export interface QueueCapacity {
   /** The number of tasks for which more preferred pools have capacity. */
   readonly elsewhere: number;
   /** The maximum number of tasks that the queue's rules allow to start at once. */
@@ -18,12 +18,12 @@ export interface PresentLoad {
   readonly ending: readonly EndingWork[];
   /** How long a task of the pool takes on average. Absent while unknown. */
   readonly taskMs?: number | undefined;
-  readonly rooms: ReadonlyMap<string, QueueRoom>;
+  readonly rooms: ReadonlyMap<string, QueueCapacity>;
 }
 
 /** Minimum assumed duration of a task, so that delayed messages of the same second count as concurrent. */
 const shortestTaskMs = 1_000;
-const wholeRoom: QueueRoom = { elsewhere: 0, most: Infinity };
+const unlimitedCapacity: QueueCapacity = { elsewhere: 0, most: Infinity };
 
 /** The number of tasks that a pool has at each moment at which some expected work begins. */
 export class ExpectedLoad {
@@ -43,7 +43,7 @@ export class ExpectedLoad {
   add(work: ExpectedWork): number {
     const { rooms, taskMs = Infinity } = this.#present;
     const { queue, atMs, tasks, untilMs = atMs + Math.max(shortestTaskMs, taskMs) } = work;
-    const { elsewhere, most } = rooms.get(queue) ?? wholeRoom;
+    const { elsewhere, most } = rooms.get(queue) ?? unlimitedCapacity;
     const own = (count: number): number => Math.max(0, Math.min(count, most) - elsewhere);
     let peak = 0;
     for (const moment of this.#moments) {

@@ -60,7 +60,7 @@ export function planAhead(spec: AheadSpec, seen: AheadObservation, known: readon
     (source === 'History' || atMs > nowMs) && seen.present.rooms.get(queue)?.most !== 0;
   const coming = new Map(seen.expected.filter(mayCome).map((work) => [work.id, work]));
   const planning = { spec, seen, nowMs, coming, times: aheadTimesOf(spec.limitMs, spec.startMs) };
-  const before = withRoom(known, coming).map((guess) => withGoneSince(guess, planning));
+  const before = withinLimit(known, coming).map((guess) => withGoneSince(guess, planning));
   const granted = grantPods(new Map(before.map((guess) => [guess.id, guess])), planning);
   const outcomes = before
     .filter(({ id, pods }) => pods > 0 && !granted.has(id))
@@ -74,7 +74,7 @@ export function planAhead(spec: AheadSpec, seen: AheadObservation, known: readon
  * When the list is full, drops the predictions for overdue runs. They get no pods anyway until their run has made
  * progress.
  */
-function withRoom(known: readonly Guess[], coming: Planning['coming']): readonly Guess[] {
+function withinLimit(known: readonly Guess[], coming: Planning['coming']): readonly Guess[] {
   if (known.length < mostGuesses) return known;
   return known.filter(({ id, pods }) => pods > 0 || coming.get(id)?.isLate !== true);
 }

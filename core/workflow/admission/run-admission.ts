@@ -2,7 +2,7 @@
 // fit wait in FIFO queues (`line`), by namespace and kind of run, and the queue that uses the least memory goes first.
 
 /** The memory budget for the runs of one operator. */
-export interface RunRoom {
+export interface RunMemoryBudget {
   readonly allBytes: number;
   /**
    * The guaranteed minimum of each queue. A queue that uses less may start runs even beyond `allBytes`, so that a flood
@@ -17,7 +17,7 @@ export interface RunRoom {
  * Derives the budget from the container's memory, half of which Node gives its heap. `copiesBytes` is what the cached
  * Workflow objects take of that.
  */
-export function runRoomOf(memoryBytes: number, copiesBytes: number): RunRoom {
+export function runMemoryBudgetOf(memoryBytes: number, copiesBytes: number): RunMemoryBudget {
   return {
     allBytes: (memoryBytes * 3) / 8 - copiesBytes,
     floorBytes: memoryBytes / 512,
@@ -36,15 +36,15 @@ export interface Claim {
  * cannot starve a large one.
  */
 export class RunAdmission {
-  readonly #room: () => RunRoom;
+  readonly #budget: () => RunMemoryBudget;
   readonly #claims = new Map<string, Claim>();
   readonly #waiting = new Map<string, Map<string, Claim>>();
   readonly #usedBytesByQueue = new Map<string, number>();
   #heldBytes = 0;
   #floorsBytes = 0;
 
-  constructor(room: () => RunRoom) {
-    this.#room = room;
+  constructor(budget: () => RunMemoryBudget) {
+    this.#budget = budget;
   }
 
   isAdmitted(key: string): boolean {
@@ -96,14 +96,14 @@ export class RunAdmission {
       if (least === undefined || bytes < least.bytes) least = { bytes, runs };
     }
     if (least === undefined) return undefined;
-    const { allBytes, floorBytes, floorsBytes } = this.#room();
-    const hasRoom = this.#heldBytes < allBytes || (least.bytes < floorBytes && this.#floorsBytes < floorsBytes);
+    const { allBytes, floorBytes, floorsBytes } = this.#budget();
+    const hasBudget = this.#heldBytes < allBytes || (least.bytes < floorBytes && this.#floorsBytes < floorsBytes);
     // A queue with no admitted run always gets one, because the runs that use up the budget may be waiting for it.
-    return hasRoom || least.bytes === 0 ? least.runs.entries().next().value : undefined;
+    return hasBudget || least.bytes === 0 ? least.runs.entries().next().value : undefined;
   }
 
   #count(line: string, bytes: number): void {
-    const { floorBytes } = this.#room();
+    const { floorBytes } = this.#budget();
     const before = this.#usedBytesByQueue.get(line) ?? 0;
     this.#heldBytes += bytes;
     this.#floorsBytes += Math.min(before + bytes, floorBytes) - Math.min(before, floorBytes);

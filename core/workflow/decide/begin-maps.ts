@@ -51,21 +51,21 @@ export function beginMaps(
   slots: readonly number[],
   { nowTicks, groupsOf = () => ({}) }: BeginContext,
 ): Beginnings {
-  const room = new Room(plan, state.maps);
+  const allocator = new SlotAllocator(plan, state.maps);
   const [failed, lacks]: [Recorded[], Lack[]] = [[], []];
   for (const at of slots) {
     const { step, member } = stepMemberOfSlot(state.maps, at);
     const map = mapAt(plan, step);
     const count = itemCountOf(plan, state, map, member);
     const members = typeof count === 'number' ? membersOf(map, count, groupsOf(at, step)) : undefined;
-    const found = typeof count === 'number' ? members && room.take(map, { at, member }, members) : count;
+    const found = typeof count === 'number' ? members && allocator.take(map, { at, member }, members) : count;
     if (found === undefined) continue;
     if ('exc' in found) {
       const slot = { ...readSlot(state.slots, at), state: failedAs(map), atTicks: nowTicks };
       failed.push({ at, slot, keep: encodeFailure(found) });
     } else if (lacks.push(found) >= mostFetched) break;
   }
-  return { maps: room.maps(), expansions: room.expansions, failed, lacks };
+  return { maps: allocator.maps(), expansions: allocator.expansions, failed, lacks };
 }
 
 function membersOf(map: MapStep, items: number, grouped: ReturnType<GroupsOf>): Members | undefined {
@@ -91,7 +91,7 @@ function itemCountOf(plan: Plan, state: RunState, map: MapStep, member: number):
 const knownMembers = new WeakMap<ExpandedMaps, number>();
 
 /** Allocates state slots for the members of maps, after all existing slots. Enforces the limits on nested maps. */
-class Room {
+class SlotAllocator {
   readonly expansions: Expansion[] = [];
   readonly #plan: Plan;
   readonly #before: ExpandedMaps;

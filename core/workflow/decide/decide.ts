@@ -158,7 +158,7 @@ interface Draft {
 }
 
 function draftOf(plan: Plan, known: RunState, blocks: Blocks | undefined): Draft {
-  const slots = withRoom(known.slots, slotCount(plan, known.maps));
+  const slots = withCapacity(known.slots, slotCount(plan, known.maps));
   const records = new Map<number, Recorded>();
   const state = { ...known, slots, kept: keptWith(known.kept, records) };
   const unanswered = new Set<number>();
@@ -166,7 +166,7 @@ function draftOf(plan: Plan, known: RunState, blocks: Blocks | undefined): Draft
   return { state, ...found, deferred: [], longLists: new Map(), unanswered, blocks };
 }
 
-function withRoom(slots: Slots, count: number): Slots {
+function withCapacity(slots: Slots, count: number): Slots {
   if (slots.length >= count * slotBytes) return slots;
   const longer = new Uint8Array(count * slotBytes);
   longer.set(slots);
@@ -225,7 +225,7 @@ function recordOfChange(state: RunState, change: Exclude<Change, { to: 'GivenUp'
 function expand(draft: Draft, plan: Plan, slots: readonly number[], context: BeginContext): boolean {
   if (slots.length === 0) return false;
   const { maps, expansions, failed, lacks } = beginMaps(plan, draft.state, slots, context);
-  draft.state = { ...draft.state, maps, slots: withRoom(draft.state.slots, slotCount(plan, maps)) };
+  draft.state = { ...draft.state, maps, slots: withCapacity(draft.state.slots, slotCount(plan, maps)) };
   draft.lacking = lacks;
   draft.expansions.push(...expansions);
   for (const { step } of expansions) draft.blocks?.touch(step, maps);

@@ -2,7 +2,7 @@
 // would fail at that step anyway, so the remaining members need not run. This applies only without a value store.
 import { wayToRaise, wayToStore } from '#core/base/payload-limits.ts';
 import { certainJoinsOf } from '#core/canvas/certain-joins.ts';
-import { roomOf, type PlannedJoin } from '#core/canvas/joins.ts';
+import { maxJoinBytes, type PlannedJoin } from '#core/canvas/joins.ts';
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { limits } from '#core/base/limits.ts';
 import { sideBySideOf } from '#core/canvas/members.ts';
@@ -42,7 +42,7 @@ export function longListBy(plan: Plan, state: RunState, { at: own, slot, keep }:
   const at = slotOf(plan, state.maps, join.list, member);
   const guess = (talliesOf(state).get(at) ?? Infinity) + length;
   talliesOf(state).set(at, guess);
-  return guess > roomOf(join, listLimitOf(state)) ? { join, member, at } : undefined;
+  return guess > maxJoinBytes(join, listLimitOf(state)) ? { join, member, at } : undefined;
 }
 
 function talliesOf({ items }: RunState): Map<number, number> {
@@ -86,10 +86,10 @@ export function overflowRecord(view: View, { join, member, at }: LongList, nowTi
   const { plan, state } = view;
   const [list, element] = [stepAt(plan, join.list), { step: join.list, member }];
   if (!isUnderWay(view, list, member) || isCalledOff(plan, state, element)) return undefined;
-  const [length, room] = [lengthWithin(plan, state, join, element), roomOf(join, listLimitOf(state))];
+  const [length, capacity] = [lengthWithin(plan, state, join, element), maxJoinBytes(join, listLimitOf(state))];
   talliesOf(state).set(at, length);
-  if (length <= room) return undefined;
-  const size = `its results have ${length} bytes so far, and ${stepAt(plan, join.taker).path} can get ${room}`;
+  if (length <= capacity) return undefined;
+  const size = `its results have ${length} bytes so far, and ${stepAt(plan, join.taker).path} can get ${capacity}`;
   const wayOut = join.isWhole ? `${wayToStore}, or ${wayToRaise('listBytes')}` : wayToStore;
   const keep = encodeFailure(engineFailure('ResultTooLarge', `${list.path}: ${size}; ${wayOut}`));
   return { at, slot: givenUpSlot(failedAs(list), nowTicks), keep };

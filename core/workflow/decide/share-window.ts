@@ -38,7 +38,7 @@ export function unclaimedOf({ slots = 0, inFlight, mostWaiting = Infinity }: Win
 }
 
 /** Returns how many more messages may be published now. Negative if the limit is exceeded. */
-export function roomOf(facts: WindowFacts): number {
+export function publishCapacityOf(facts: WindowFacts): number {
   const { slots = 0, inFlight } = facts;
   const allowed = allowedUnclaimed(facts);
   const freeSlots = Math.max(0, slots - inFlight);
@@ -76,8 +76,8 @@ const mostUnsorted = 500;
  */
 export function keyedPublishCapacityOf(facts: WindowFacts, { takesTurns, isFull, unsorted }: KeyedQueueLoad): number {
   if (isFull) return 0;
-  const room = Math.max(roomOf(facts), takesTurns ? Math.min(mostUnsorted, facts.inFlight - unsorted) - unsorted : 0);
-  return Math.min(room, mostParked + (facts.slots ?? 0) - facts.inFlight);
+  const capacity = Math.max(publishCapacityOf(facts), takesTurns ? Math.min(mostUnsorted, facts.inFlight - unsorted) - unsorted : 0);
+  return Math.min(capacity, mostParked + (facts.slots ?? 0) - facts.inFlight);
 }
 
 /** One party's demand for publishing capacity. */

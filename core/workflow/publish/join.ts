@@ -3,7 +3,7 @@
 // message.
 import { limits } from '#core/base/limits.ts';
 import { defaultCacheBounds } from '#core/cache/cache-entry.ts';
-import { joinsOf, roomOf } from '#core/canvas/joins.ts';
+import { joinsOf, maxJoinBytes } from '#core/canvas/joins.ts';
 import { tasksReadByConditions, tasksSplitHere } from '#core/canvas/read-values.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import type { Join } from '#core/celery/join-header.ts';
@@ -18,7 +18,7 @@ const shortBytes = 256;
  * The cache has little capacity in Redis. A list of cached results that took all of it would evict its own first
  * entries.
  */
-function mostRoomOf({ cache }: TaskStep): number {
+function maxListCapacityOf({ cache }: TaskStep): number {
   return cache === undefined ? Infinity : defaultCacheBounds.maxBytes / 2;
 }
 
@@ -35,7 +35,7 @@ export function joinFor(
   const isRead = tasksReadByConditions(plan).has(step.index);
   // A condition may read one item of a batch, whatever the size of the batch is.
   if (isRead && isList) return undefined;
-  const room = Math.min(roomOf(planned, payloadLimits.listBytes), mostRoomOf(step));
+  const room = Math.min(maxJoinBytes(planned, payloadLimits.listBytes), maxListCapacityOf(step));
   // Results up to this size fit even if every step has one, so most runs need no counting.
   const share = Math.floor(room / slotCount(plan, state.maps));
   return {

@@ -164,7 +164,7 @@ export class MemoryBroker implements Broker {
   /**
    * Whether this busy worker must stop claiming, so that it can run the suspects of a death. One worker at a time does.
    */
-  letsMakeRoom(incarnation: string, death: string): boolean {
+  mustFreeSlots(incarnation: string, death: string): boolean {
     return this.deaths.lets(incarnation, death, this.#nowMs());
   }
 

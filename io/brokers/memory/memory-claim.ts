@@ -39,8 +39,8 @@ export function claimMessages(broker: MemoryBroker, request: ClaimRequest): read
     request.queues.map((queue) => ({ queue, list: queueKey(queue, step) })),
   );
   const claim: Claim = { ...request, deliveries: [], room: Infinity };
-  const makesRoom = broker.deaths.areOpen && lists.some((source) => claimSuspect(broker, source, claim));
-  for (const source of makesRoom ? [] : lists) takeFrom(broker, source, claim);
+  const isFreeingSlots = broker.deaths.areOpen && lists.some((source) => claimSuspect(broker, source, claim));
+  for (const source of isFreeingSlots ? [] : lists) takeFrom(broker, source, claim);
   return claim.deliveries;
 }
 
@@ -53,7 +53,7 @@ function claimSuspect(broker: MemoryBroker, source: PriorityList, claim: Claim):
   if (death === undefined || atOnce === undefined) return false;
   const atWork = claim.atWork + claim.deliveries.length;
   if (atWork < atOnce) takeFrom(broker, source, claim);
-  return claim.deliveries.length === 0 && broker.letsMakeRoom(claim.incarnation, death);
+  return claim.deliveries.length === 0 && broker.mustFreeSlots(claim.incarnation, death);
 }
 
 /** Claims messages that may run concurrently with the worker's tasks, in the order of the list. */

@@ -3,12 +3,12 @@
 import { suspicionIn, type Suspicion } from '#core/celery/suspicion.ts';
 
 /** How long one worker remains the one that frees slots for a death's suspects. The same time as in Redis. */
-const makeRoomMs = 10_000;
+const freeSlotsMs = 10_000;
 
 export class MemoryDeaths {
   /** The number of remaining suspects, by death. */
   readonly #left = new Map<string, number>();
-  readonly #makesRoom = new Map<string, { readonly incarnation: string; readonly untilMs: number }>();
+  readonly #freeingWorkers = new Map<string, { readonly incarnation: string; readonly untilMs: number }>();
 
   get areOpen(): boolean {
     return this.#left.size > 0;
@@ -20,7 +20,7 @@ export class MemoryDeaths {
 
   close(death: string): void {
     this.#left.delete(death);
-    this.#makesRoom.delete(death);
+    this.#freeingWorkers.delete(death);
   }
 
   /** Clears one suspect of a death, because its task ended without killing the worker. */
@@ -40,9 +40,9 @@ export class MemoryDeaths {
    * Whether this busy worker must stop claiming, so that it can run the suspects of a death. One worker at a time does.
    */
   lets(incarnation: string, death: string, nowMs: number): boolean {
-    const other = this.#makesRoom.get(death);
+    const other = this.#freeingWorkers.get(death);
     if (other !== undefined && other.incarnation !== incarnation && other.untilMs > nowMs) return false;
-    this.#makesRoom.set(death, { incarnation, untilMs: nowMs + makeRoomMs });
+    this.#freeingWorkers.set(death, { incarnation, untilMs: nowMs + freeSlotsMs });
     return true;
   }
 }

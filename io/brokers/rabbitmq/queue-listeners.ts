@@ -25,16 +25,16 @@ export class QueueListeners {
   }
 
   /** Resolves when a message has arrived, or when the signal aborts. */
-  async wait(taps: readonly QueueTap[], room: number, signal: AbortSignal): Promise<void> {
+  async wait(taps: readonly QueueTap[], freeSlots: number, signal: AbortSignal): Promise<void> {
     this.#cancelStop?.();
-    this.fitTo(room);
+    this.fitTo(freeSlots);
     if (signal.aborted) this.stop();
     else if (!taps.some((tap) => tap.hasWoken)) {
       const { promise, resolve } = Promise.withResolvers<undefined>();
       const abort = (): void => this.stop();
       this.#wake = () => resolve(undefined);
       signal.addEventListener('abort', abort, { once: true });
-      if (this.#end === undefined) this.#begin(taps, room);
+      if (this.#end === undefined) this.#begin(taps, freeSlots);
       await promise;
       signal.removeEventListener('abort', abort);
     }
@@ -42,8 +42,8 @@ export class QueueListeners {
   }
 
   /** Cancels the consumers unless the worker has free slots for their whole prefetch. */
-  fitTo(room: number): void {
-    if (room < this.#taps.length * STAYING_PREFETCH) this.stop();
+  fitTo(freeSlots: number): void {
+    if (freeSlots < this.#taps.length * STAYING_PREFETCH) this.stop();
   }
 
   stop(): void {
@@ -53,9 +53,9 @@ export class QueueListeners {
     this.#wake?.();
   }
 
-  #begin(taps: readonly QueueTap[], room: number): void {
+  #begin(taps: readonly QueueTap[], freeSlots: number): void {
     const end = new AbortController();
-    [this.#taps, this.#end, this.#mayStay] = [taps, end, room > taps.length * STAYING_PREFETCH];
+    [this.#taps, this.#end, this.#mayStay] = [taps, end, freeSlots > taps.length * STAYING_PREFETCH];
     for (const tap of taps) {
       tap.listen(end.signal, this.#mayStay ? STAYING_PREFETCH : 1, () => {
         if (!this.#mayStay || tap.unreleased >= STAYING_PREFETCH) this.stop();

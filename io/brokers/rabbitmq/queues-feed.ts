@@ -57,7 +57,7 @@ export class QueuesFeed implements AmqpFeed {
   #taps: readonly QueueTap[] = [];
   readonly #listeners = new QueueListeners();
   /** How many more messages the latest `take` could have returned. 0 if a queue has rules. */
-  #room = 0;
+  #freeSlots = 0;
   #nextIndex = 0;
   #weights: ReadonlyMap<string, number> = new Map();
   #forgetWoken: () => void = () => undefined;
@@ -91,8 +91,8 @@ export class QueuesFeed implements AmqpFeed {
     // A queue is polled only after its consumer has been cancelled.
     if (left.size > 0 || !this.#taps.some((tap) => tap.hasWoken)) this.#listeners.stop();
     const taken = await this.#takeRoundRobin(most, new Map(left));
-    this.#room = left.size > 0 ? 0 : most - taken.length;
-    this.#listeners.fitTo(this.#room);
+    this.#freeSlots = left.size > 0 ? 0 : most - taken.length;
+    this.#listeners.fitTo(this.#freeSlots);
     // A worker with free slots soon claims the other pushed messages. If it claimed nothing, they are from a queue that
     // it may not serve.
     if (taken.length > 0 && taken.length < most) this.#returnWokenSoon();
@@ -104,7 +104,7 @@ export class QueuesFeed implements AmqpFeed {
     this.#forgetWoken();
     const isWoken = this.#taps.some((tap) => tap.hasWoken);
     const open = this.#taps.filter((tap) => isWoken || !except.has(tap.queue));
-    await this.#listeners.wait(open, except.size > 0 ? 0 : this.#room, signal);
+    await this.#listeners.wait(open, except.size > 0 ? 0 : this.#freeSlots, signal);
     this.#returnWokenSoon();
   }
 

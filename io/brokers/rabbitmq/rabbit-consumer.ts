@@ -123,12 +123,12 @@ class ConsumerOnRabbit implements RabbitConsumer {
     if (this.#unchecked.length === 0) this.#unchecked = await this.#claimReturned(most, atWork);
     const returned = await this.#withoutCopies(this.#unchecked);
     this.#unchecked = [];
-    if (this.#returned.isResting || this.#returned.isMakingRoom) return returned;
+    if (this.#returned.isResting || this.#returned.isFreeingSlots) return returned;
     const atOnce = Math.min(...returned.map(({ suspicion }) => suspicion?.atOnce ?? Infinity));
-    const room = Math.min(most, atOnce - atWork) - returned.length;
-    if (room <= 0) return returned;
+    const freeSlots = Math.min(most, atOnce - atWork) - returned.length;
+    if (freeSlots <= 0) return returned;
     try {
-      return [...returned, ...(await this.#takeFromRabbit(room))];
+      return [...returned, ...(await this.#takeFromRabbit(freeSlots))];
     } catch (error) {
       if (returned.length === 0) throw error;
       return returned;
@@ -182,7 +182,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   async awaitWork(signal: AbortSignal): Promise<void> {
-    if (this.#returned.isResting || this.#returned.isMakingRoom) return this.#returned.awaitWork(signal);
+    if (this.#returned.isResting || this.#returned.isFreeingSlots) return this.#returned.awaitWork(signal);
     const end = new AbortController();
     const either = AbortSignal.any([signal, end.signal]);
     const shut = [...this.#returned.left].filter(([, { count }]) => count === 0).map(([queue]) => queue);
@@ -257,16 +257,16 @@ class ConsumerOnRabbit implements RabbitConsumer {
     });
   }
 
-  async #takeFromRabbit(room: number): Promise<readonly Delivery[]> {
+  async #takeFromRabbit(freeSlots: number): Promise<readonly Delivery[]> {
     if (!this.#waiting.isEmpty) {
       // RabbitMQ has requeued those whose channel has closed.
-      const due = this.#waiting.takeDue(room).filter((each) => this.#taken.isAtRabbit(each));
+      const due = this.#waiting.takeDue(freeSlots).filter((each) => this.#taken.isAtRabbit(each));
       this.#unconfirmed = due.map((each) => this.#taken.add(each));
       const awaited = await this.#confirm();
       if (awaited.length > 0) return awaited;
     }
     const left = [...this.#returned.left].map(([queue, { count }]) => [queue, count] as const);
-    const deliveries = await this.#feed.take(room, new Map(left), this.#returned.weights).catch((error: unknown) => {
+    const deliveries = await this.#feed.take(freeSlots, new Map(left), this.#returned.weights).catch((error: unknown) => {
       this.#active.onConsumeFailure(error);
       throw error;
     });

@@ -46,7 +46,7 @@ export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSub
 export interface RedisConsumer extends Consumer {
   readonly schedule: WorkerSchedule;
   /** Whether the worker must claim nothing until it has freed enough slots for a suspect. */
-  readonly isMakingRoom: boolean;
+  readonly isFreeingSlots: boolean;
   /** How many tasks may still be claimed from each queue that has limits, as of the latest claim. */
   readonly left: ReadonlyMap<string, Left>;
   /**
@@ -74,7 +74,7 @@ class ConsumerOnRedis implements RedisConsumer {
   readonly schedule: WorkerSchedule;
   isResting = false;
   isDrained = false;
-  isMakingRoom = false;
+  isFreeingSlots = false;
   readonly #options: RedisConsumerOptions;
   readonly #keys: BrokerKeys;
   readonly #lists: QueueLists;
@@ -144,7 +144,7 @@ class ConsumerOnRedis implements RedisConsumer {
     this.left = left;
     this.parking = parking;
     this.againMs = againMs;
-    this.isMakingRoom = makesRoom;
+    this.isFreeingSlots = makesRoom;
     this.#isPassedOver = leavesSome && deliveries.length === 0;
     const isLimited = leavesSome || left.size > 0 || deliveries.some(({ suspicion }) => suspicion !== undefined);
     this.isDrained = deliveries.length < most && !isLimited && againMs === undefined;

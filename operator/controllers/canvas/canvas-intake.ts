@@ -11,7 +11,7 @@ import { wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { CanvasLoads } from './canvas-loads.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
-import { roomOf, type Loads, type Room } from './canvas-room.ts';
+import { capacityOf, type Loads, type CanvasQueueCapacity } from './canvas-room.ts';
 import { InnerCanvases } from './inner-canvases.ts';
 import { takeCanvases, type Taken } from './take-canvas.ts';
 
@@ -44,18 +44,18 @@ export class CanvasIntake {
   }
 
   async pass(queue: TaskQueue, loads: Loads, ports: CanvasPorts): Promise<Requeue | undefined> {
-    const [key, room] = [keyOf(queue), roomOf(queue, loads, 'Any')];
+    const [key, capacity] = [keyOf(queue), capacityOf(queue, loads, 'Any')];
     const pass = { queue, ports, inner: this.#innerOf(queue, ports) };
     try {
-      if (room.runs > 0 && !this.#isBlocked(pass, room)) return await this.#takeOldest(pass, room);
-      if (room.bound !== undefined) this.#bounds.set(key, room.bound);
-      return await this.#takeInner(pass, roomOf(queue, loads, 'Inner'));
+      if (capacity.runs > 0 && !this.#isBlocked(pass, capacity)) return await this.#takeOldest(pass, capacity);
+      if (capacity.bound !== undefined) this.#bounds.set(key, capacity.bound);
+      return await this.#takeInner(pass, capacityOf(queue, loads, 'Inner'));
     } catch (error) {
       if (isKubeError(error, 'Forbidden')) this.#bounds.set(key, 'WorkflowsForbidden');
       throw error;
     } finally {
       const { isUnsearched, handedOut } = pass.inner;
-      const bound = room.lacksMemory ? 'OperatorFull' : this.#bounds.get(key);
+      const bound = capacity.lacksMemory ? 'OperatorFull' : this.#bounds.get(key);
       this.#deps.canvasHolds.set(key, { bound, isUnsearched, handedOut: handedOut.count });
     }
   }
@@ -76,51 +76,51 @@ export class CanvasIntake {
     return inner;
   }
 
-  #isBlocked({ queue, inner }: Pass, { engineRuns }: Room): boolean {
+  #isBlocked({ queue, inner }: Pass, { engineRuns }: CanvasQueueCapacity): boolean {
     if (engineRuns > 0) this.#blockedUntilMs.delete(keyOf(queue));
     const untilMs = this.#blockedUntilMs.get(keyOf(queue));
     return untilMs !== undefined && (inner.isWorn || this.#deps.timers.nowMs() < untilMs);
   }
 
-  async #takeOldest(pass: Pass, room: Room): Promise<Requeue | undefined> {
+  async #takeOldest(pass: Pass, capacity: CanvasQueueCapacity): Promise<Requeue | undefined> {
     const { queue, ports } = pass;
-    const [key, most] = [keyOf(queue), mostAtOnce(queue, room)];
+    const [key, most] = [keyOf(queue), mostAtOnce(queue, capacity)];
     const waiting = await ports.canvases.oldest(wireNameOf(queue), most);
-    const taken = await this.#take(waiting, pass, room);
+    const taken = await this.#take(waiting, pass, capacity);
     if (taken.includes('NoRoom')) {
-      if (room.bound !== undefined) this.#bounds.set(key, room.bound);
+      if (capacity.bound !== undefined) this.#bounds.set(key, capacity.bound);
       this.#blockedUntilMs.set(key, this.#deps.timers.nowMs() + blockedForMs);
       return { requeueAfterMs: 0 };
     }
     this.#blockedUntilMs.delete(key);
-    if (waiting.length < most || !isTight(this.#bounds.get(key), room)) this.#bounds.delete(key);
-    if (waiting.length === 0) return this.#awaitMessage(pass, room);
+    if (waiting.length < most || !isTight(this.#bounds.get(key), capacity)) this.#bounds.delete(key);
+    if (waiting.length === 0) return this.#awaitMessage(pass, capacity);
     if (taken.includes('Waits')) return { requeueAfterMs: pollIntervalMs };
-    return { requeueAfterMs: makesObjects(queue, room) ? 0 : restAfter(waiting.length) };
+    return { requeueAfterMs: makesObjects(queue, capacity) ? 0 : restAfter(waiting.length) };
   }
 
-  #awaitMessage(pass: Pass, room: Room): Requeue | undefined {
+  #awaitMessage(pass: Pass, capacity: CanvasQueueCapacity): Requeue | undefined {
     const { queue, ports, inner } = pass;
     inner.markEmpty();
-    if (!makesObjects(queue, room)) ports.canvases.onMessage?.(wireNameOf(queue), () => this.#wake(keyOf(queue)));
+    if (!makesObjects(queue, capacity)) ports.canvases.onMessage?.(wireNameOf(queue), () => this.#wake(keyOf(queue)));
     return this.#pollIfNotEmpty(pass);
   }
 
   /** Admits child canvases from anywhere in a full queue, because the runs that fill it may be waiting for them. */
-  async #takeInner(pass: Pass, room: Room): Promise<Requeue | undefined> {
+  async #takeInner(pass: Pass, capacity: CanvasQueueCapacity): Promise<Requeue | undefined> {
     const { queue, inner } = pass;
-    const found = await inner.next(queue, mostAtOnce(queue, room));
-    const taken = await this.#take(await Promise.all(found.map((each) => each.open())), pass, room);
+    const found = await inner.next(queue, mostAtOnce(queue, capacity));
+    const taken = await this.#take(await Promise.all(found.map((each) => each.open())), pass, capacity);
     if (taken.includes('NoRoom')) return { requeueAfterMs: blockedForMs };
     if (taken.includes('Waits')) return { requeueAfterMs: pollIntervalMs };
     const requeueAfterMs = found.length > 0 ? 0 : inner.restMs;
     return requeueAfterMs === undefined ? this.#pollIfNotEmpty(pass) : { requeueAfterMs };
   }
 
-  async #take(waiting: readonly WaitingMessage[], pass: Pass, room: Room): Promise<readonly Taken[]> {
+  async #take(waiting: readonly WaitingMessage[], pass: Pass, capacity: CanvasQueueCapacity): Promise<readonly Taken[]> {
     if (waiting.length === 0) return [];
     const { queue, ports, inner } = pass;
-    const left = { places: Math.min(room.places, waiting.length), isEngineFull: room.engineRuns <= 0 };
+    const left = { places: Math.min(capacity.places, waiting.length), isEngineFull: capacity.engineRuns <= 0 };
     const { places } = left;
     const forgetting = (message: WaitingMessage): WaitingMessage => ({
       ...message,
@@ -153,16 +153,16 @@ function restAfter(taken: number): number {
   return taken === 1 || taken === MOST_CANVASES ? 0 : gatherMs;
 }
 
-function mostAtOnce(queue: TaskQueue, room: Room): number {
-  return Math.min(room.runs, makesObjects(queue, room) ? objectsAtOnce : MOST_CANVASES);
+function mostAtOnce(queue: TaskQueue, capacity: CanvasQueueCapacity): number {
+  return Math.min(capacity.runs, makesObjects(queue, capacity) ? objectsAtOnce : MOST_CANVASES);
 }
 
 /** Whether a limit should still be reported. A backlog that advances by only a few runs at a time is still limited. */
-function isTight(bound: CanvasBound | undefined, { runs, engineRuns }: Room): boolean {
+function isTight(bound: CanvasBound | undefined, { runs, engineRuns }: CanvasQueueCapacity): boolean {
   if (bound === 'MaxRunning') return runs <= MOST_CANVASES;
   return bound !== 'WorkflowsForbidden' && engineRuns <= MOST_CANVASES;
 }
 
-function makesObjects({ spec }: TaskQueue, { places }: Room): boolean {
+function makesObjects({ spec }: TaskQueue, { places }: CanvasQueueCapacity): boolean {
   return places > 0 && spec.canvases?.workflowAfter === undefined;
 }

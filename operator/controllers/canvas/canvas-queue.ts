@@ -14,7 +14,7 @@ import { isLive } from '../workflow/workflow-settings.ts';
 import { CanvasIntake } from './canvas-intake.ts';
 import { CanvasLoads, isUnadmitted, queueKeyOf } from './canvas-loads.ts';
 import { CanvasPortsRegistry } from './canvas-ports.ts';
-import { roomOf } from './canvas-room.ts';
+import { capacityOf } from './canvas-room.ts';
 
 /** Creates the controller and the subscriptions that trigger it. */
 export function createCanvasQueueController(deps: ControllerDeps): ControllerSetup {
@@ -36,7 +36,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
     if (open !== undefined) rules.sync(queue, open);
     if (open === undefined || queue.spec.paused === true) return 'Closed';
     if (!wasLoaded || !objectless.isLoaded(ref) || signal.aborted) return undefined;
-    if (roomOf(queue, load, 'Any').bound === undefined) full.delete(keyOf(queue));
+    if (capacityOf(queue, load, 'Any').bound === undefined) full.delete(keyOf(queue));
     return intake.pass(queue, load, open);
   };
   return {

@@ -31,7 +31,7 @@ export interface Loads {
   readonly owesRecords: boolean;
 }
 
-export interface Room {
+export interface CanvasQueueCapacity {
   /** How many more canvases may start. */
   readonly runs: number;
   /** How many more runs the engine accepts. The last batch may exceed it. At zero, only small canvases are taken. */
@@ -52,11 +52,11 @@ export function noLoad(): Load {
  * Returns the queue's capacity. `Inner` is for child canvases, which use the permit of the run that sent them and may
  * use up to twice the engine's limits.
  */
-export function roomOf(queue: TaskQueue, loads: Loads, kind: 'Any' | 'Inner'): Room {
+export function capacityOf(queue: TaskQueue, loads: Loads, kind: 'Any' | 'Inner'): CanvasQueueCapacity {
   const { objects, objectless } = loads;
   const { maxRunning = Infinity } = queue.spec.canvases ?? {};
   const runs = kind === 'Inner' ? Infinity : maxRunning - objects.running - objectless.running;
-  const { engineRuns, bound } = engineRoomOf(loads, kind === 'Inner' ? 2 : 1);
+  const { engineRuns, bound } = engineCapacityOf(loads, kind === 'Inner' ? 2 : 1);
   const lacksMemory = objects.unadmitted + objectless.unadmitted > 0;
   const places = Math.min(engineRuns, workflowQuotaOf(queue, loads, lacksMemory));
   // Only the engine can count running runs, so `maxRunning` requires it.
@@ -70,7 +70,7 @@ export function roomOf(queue: TaskQueue, loads: Loads, kind: 'Any' | 'Inner'): R
   };
 }
 
-function engineRoomOf({ objects, objectless }: Loads, times: number): Pick<Room, 'engineRuns' | 'bound'> {
+function engineCapacityOf({ objects, objectless }: Loads, times: number): Pick<CanvasQueueCapacity, 'engineRuns' | 'bound'> {
   const engineRuns = times * limits.runningCanvases - objects.live - objectless.live;
   if (engineRuns <= 0) return { engineRuns: 0, bound: 'TooManyRuns' };
   const isHeavy =

@@ -118,15 +118,15 @@ export class InnerCanvases {
   async #search(queue: TaskQueue): Promise<void> {
     const { timers } = this.#deps;
     const wasSure = this.#knowsAllRuns(queue);
-    const [fromStart, hasRoom] = [wasSure && this.#wasUnsure, this.#hasRoom()];
-    const page = await this.canvases.search?.(this.wireName, { fromStart, readsOn: hasRoom });
+    const [fromStart, hasMemory] = [wasSure && this.#wasUnsure, this.#hasMemory()];
+    const page = await this.canvases.search?.(this.wireName, { fromStart, readsOn: hasMemory });
     if (page === undefined) return;
     const beganMs = timers.nowMs();
     if (page.isAnew) this.#clear();
     for (const message of page.messages) this.#judge(message, queue);
     if (fromStart) this.#wasUnsure = false;
     if (page.messages.length > 0 && !(wasSure && this.#knowsAllRuns(queue))) this.#wasUnsure = true;
-    this.#state = stateAfter(page.messages.length > 0, hasRoom, page.isWorn === true);
+    this.#state = stateAfter(page.messages.length > 0, hasMemory, page.isWorn === true);
     const busy = [...this.#all.values()].filter((each) => each.#state === 'More').length;
     this.#dueMs = timers.nowMs() + Math.min(longestRestMs, (timers.nowMs() - beganMs) * restFactor * busy);
   }
@@ -147,17 +147,17 @@ export class InnerCanvases {
   }
 
   /** A search may use no more memory than remains of the shared budget. */
-  #hasRoom(): boolean {
+  #hasMemory(): boolean {
     const bytesOf = (each: InnerCanvases): number => Math.max(each.#foundBytes, each.handedOut.bytes);
     const used = [...this.#all.values()].reduce((sum, each) => sum + bytesOf(each), 0);
     return bytesOf(this) < this.#deps.config.memoryBytes * memoryShare - used;
   }
 }
 
-function stateAfter(hasRead: boolean, hasRoom: boolean, isWorn: boolean): 'More' | 'Done' | 'Stopped' | 'Worn' {
+function stateAfter(hasRead: boolean, hasMemory: boolean, isWorn: boolean): 'More' | 'Done' | 'Stopped' | 'Worn' {
   if (isWorn) return 'Worn';
   if (hasRead) return 'More';
-  return hasRoom ? 'Done' : 'Stopped';
+  return hasMemory ? 'Done' : 'Stopped';
 }
 
 function runningIn(namespace: string, { objectless, reflectors }: Deps): (name: string) => boolean {

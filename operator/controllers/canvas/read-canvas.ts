@@ -185,12 +185,12 @@ function wantedOf(message: TaskMessage, text: string, { queue, queues: all, decl
 
 /** Returns the spec with the packed canvas embedded, or with a reference to it if it is offloaded. */
 function carrying({ canvas, translation: { spec } }: Extract<CanvasVerdict, { verdict: 'Run' }>) {
-  const room = limits.specBytes - Buffer.byteLength(stringifyJson(spec));
-  if (room < 0) return tooLarge;
+  const remainingBytes = limits.specBytes - Buffer.byteLength(stringifyJson(spec));
+  if (remainingBytes < 0) return tooLarge;
   const stored = packCanvas(canvas);
   if (stored === undefined) return tooLong;
   const { packed, bytes } = stored;
-  const [isTooLarge, hides] = [packed.length > room, [canvas.root, ...canvas.finally].some(hidesArguments)];
+  const [isTooLarge, hides] = [packed.length > remainingBytes, [canvas.root, ...canvas.finally].some(hidesArguments)];
   if (!isTooLarge && !hides) return { spec: { ...spec, celeryCanvas: packed }, bytes };
   const apart = hides ? salted(packed) : packed;
   const outline = isTooLarge ? undefined : packCanvas({ ...canvas, ...stepsWithoutHidden(canvas) })?.packed;

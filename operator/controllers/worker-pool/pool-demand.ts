@@ -4,7 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { requiredKeyRulesVersion } from '#core/resources/key-rules-version.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { QueueRoom } from '#core/scaling/ahead/expected-load.ts';
+import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import { queueKey } from '#core/scaling/ahead/expected-work.ts';
 import type { ScalingSpec } from '#core/scaling/decide.ts';
 import { type Demand, sumDemand } from '#core/scaling/demand.ts';
@@ -87,11 +87,11 @@ export function findDemand(
 }
 
 /** How much of the predicted work on each of its queues falls to this pool, by `queueKey`. */
-export function findRooms(
+export function findQueueCapacities(
   own: ServingPool,
   pools: readonly ServingPool[],
   sources: DemandSources,
-): ReadonlyMap<string, QueueRoom> {
+): ReadonlyMap<string, QueueCapacity> {
   const { shares, loads, demands } = divide(own, pools, sources);
   const earlier = shares.slice(
     0,
@@ -100,7 +100,7 @@ export function findRooms(
       shares.findIndex(({ key }) => key === keyOf(own.pool)),
     ),
   );
-  const roomOf = (queue: string): QueueRoom => {
+  const capacityOf = (queue: string): QueueCapacity => {
     const free = earlier
       .filter(({ queues }) => queues.includes(queue))
       .map(({ key, capacity, stuck }) => (stuck?.running ?? capacity) - sumDemand(demands.get(key) ?? noDemand));
@@ -108,7 +108,7 @@ export function findRooms(
     const most = isShutOut(own, queue, sources) ? 0 : mostStartsOf(sources.reading, queue, inFlight);
     return { elsewhere: free.reduce((sum, tasks) => sum + Math.max(0, tasks), 0), most };
   };
-  return new Map(own.queues.queueNames.map((queue) => [queueKey(own.queues.ref.name, queue), roomOf(queue)]));
+  return new Map(own.queues.queueNames.map((queue) => [queueKey(own.queues.ref.name, queue), capacityOf(queue)]));
 }
 
 const noDemand: Demand = { waiting: 0, held: 0, inFlight: 0 };

@@ -4,7 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import type { Result } from '#core/base/result.ts';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { QueueRoom } from '#core/scaling/ahead/expected-load.ts';
+import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import { type Demand, sumDemand } from '#core/scaling/demand.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
@@ -24,7 +24,7 @@ import { queuesOf as taskQueuesOf, wireNameOf } from '../../observed/routed-queu
 import type { TaskTimes } from '../../observed/task-times.ts';
 import { continuesCanvases, keyRulesVersionOf } from '../../observed/too-old-workers.ts';
 import { workerPodsOf, type WorkerPod } from '../../observed/worker-pods.ts';
-import { findDemand, findRooms, isShutOut, type DemandSources, type ServingPool } from './pool-demand.ts';
+import { findDemand, findQueueCapacities, isShutOut, type DemandSources, type ServingPool } from './pool-demand.ts';
 import { type PoolQueues, queuesOfPool } from '../../observed/pool-queues.ts';
 
 /** Everything that was observed about a pool at one moment. */
@@ -65,7 +65,7 @@ export interface PoolObservation {
 
 /** What `startAhead` needs to know besides the forecast. */
 interface PoolOutlook {
-  readonly rooms: ReadonlyMap<string, QueueRoom>;
+  readonly rooms: ReadonlyMap<string, QueueCapacity>;
   /** How many messages workers have taken from its queues so far. */
   readonly takenEver: number;
   /** Whether the operator has loaded all runs of the connection. */
@@ -162,7 +162,7 @@ function outlookOf(own: ServingPool, rivals: readonly ServingPool[], sources: De
   if (own.pool.spec.autoscaling?.startAhead === undefined) return undefined;
   const { takenEver, scheduled } = sources.reading;
   return {
-    rooms: findRooms(own, rivals, sources),
+    rooms: findQueueCapacities(own, rivals, sources),
     takenEver: own.queues.queueNames.reduce((sum, queue) => sum + (takenEver?.get(queue) ?? 0), 0),
     areRunsKnown: scheduled !== undefined,
   };

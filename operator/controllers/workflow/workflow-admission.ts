@@ -3,7 +3,7 @@
 import { isObjectless } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
-import { RunAdmission, runRoomOf, type Claim } from '#core/workflow/admission/run-admission.ts';
+import { RunAdmission, runMemoryBudgetOf, type Claim } from '#core/workflow/admission/run-admission.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { usualCopyBytes, weightOf } from '#core/workflow/admission/workflow-weight.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -49,7 +49,7 @@ export class WorkflowAdmission {
     this.#wake = wake;
     this.#runs = new RunAdmission(() => {
       const unweighed = Math.max(0, deps.reflectors.workflows.size - this.#objects);
-      return runRoomOf(deps.config.memoryBytes, this.#copiesBytes + unweighed * usualCopyBytes);
+      return runMemoryBudgetOf(deps.config.memoryBytes, this.#copiesBytes + unweighed * usualCopyBytes);
     });
   }
 

@@ -80,7 +80,7 @@ export class ItemSorter {
     for (const slot of this.#maps.keys()) if (maps.has(slot)) this.#maps.delete(slot);
     this.#lacking.clear();
     const round: Round = { portions: [], keys: 0, characters: 0 };
-    for (const slot of this.#waiting()) if (hasRoom(round)) this.#tryToGather(slot, round);
+    for (const slot of this.#waiting()) if (hasCapacity(round)) this.#tryToGather(slot, round);
     const questions = round.portions.flatMap((portion) => questionsOf(portion, portion.wants));
     const answers = usableEntries(this.#run, questions, this.#ports);
     for (const portion of round.portions) await this.#sortPortion(portion, answers);
@@ -144,7 +144,7 @@ export class ItemSorter {
     const of = this.#maps.get(slot) ?? { groups: new Uint16Array(all.count), sorted: 0, news: new Set<number>() };
     this.#maps.set(slot, of);
     const wants = wantsOf(this.#run, task, this.#ports);
-    for (let next = of.sorted; next < of.groups.length && hasRoom(round);) {
+    for (let next = of.sorted; next < of.groups.length && hasCapacity(round);) {
       const indexes = itemIndexes(map, undefined, next / (map.chunk ?? 1), all.count);
       const { keys, characters } = keysOfItems(view, task, textsOfItems(all, indexes));
       if (keys.key === undefined || keys.items === undefined) return false;
@@ -164,6 +164,6 @@ export class ItemSorter {
   }
 }
 
-function hasRoom({ keys, characters }: Round): boolean {
+function hasCapacity({ keys, characters }: Round): boolean {
   return keys < maxKeysPerPass && characters <= limits.publishedBytesPerCall;
 }

@@ -72,7 +72,7 @@ export class RunDriver {
     this.#sender = new OutboxSender(this, options.ports);
     this.#pace = new PassPacer(options.ports);
     if (options.recordsRoundsInStatus === true) this.run.statusRev = -1;
-    this.run.supplies.work.onRoom = () => {
+    this.run.supplies.work.onCapacity = () => {
       this.schedule();
       return this.#scheduled;
     };

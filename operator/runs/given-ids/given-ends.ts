@@ -151,13 +151,13 @@ export class GivenEnds {
   #parts(): readonly (readonly Ended[])[] {
     const { plan, state } = this.#run.view;
     const parts: Ended[][] = [];
-    let room = 0;
+    let capacity = 0;
     forEachGivenId(plan, (id, task, member) => {
       const slot = taskSlotOf(plan, state.maps, { step: task.index, member });
       const ended = { id, step: task.index, member, slot };
       if (!this.#needsEnd(task, ended) || this.#stored.has(`${task.index}/${member}`)) return;
-      if (room <= 0) [room] = [endsPerCall, parts.push([])];
-      room -= this.#hasRun(ended) ? endsPerCall / copiesPerCall : 1;
+      if (capacity <= 0) [capacity] = [endsPerCall, parts.push([])];
+      capacity -= this.#hasRun(ended) ? endsPerCall / copiesPerCall : 1;
       parts.at(-1)?.push(ended);
     });
     return parts;

@@ -1,7 +1,7 @@
 // One run's reservation in the operator's memory budget for fetching and publishing large results (`WorkRoom`). A run
 // that waits for a reservation holds none, so runs cannot deadlock.
 import { limits } from '#core/base/limits.ts';
-import type { WorkRoom, Worker } from './work-room.ts';
+import type { WorkBudget, Worker } from './work-room.ts';
 
 /** How many characters a run may handle in a pass without a reservation. */
 const freeLength = 1024 * 1024;
@@ -10,15 +10,15 @@ const freeLength = 1024 * 1024;
 export class HeavyWork implements Worker {
   readonly namespace: string;
   /** Called when a request that had to wait is granted. Returns whether the run will use the reservation. */
-  onRoom: () => boolean = () => false;
-  readonly #room: WorkRoom;
+  onCapacity: () => boolean = () => false;
+  readonly #budget: WorkBudget;
   #taken = 0;
   #awaited = 0;
   /** True from the moment a waiting request is granted until the run uses the reservation. */
   #isUnused = false;
 
-  constructor(room: WorkRoom, namespace: string) {
-    this.#room = room;
+  constructor(budget: WorkBudget, namespace: string) {
+    this.#budget = budget;
     this.namespace = namespace;
   }
 
@@ -34,7 +34,7 @@ export class HeavyWork implements Worker {
     this.end();
     // The request includes what messages contain besides the texts, and the other messages of the same call.
     const asked = Math.max(length + freeLength, limits.publishedBytesPerCall);
-    if (this.#room.take(this, asked)) this.#taken = asked;
+    if (this.#budget.take(this, asked)) this.#taken = asked;
     else this.#awaited = asked;
     return this.#taken > 0;
   }
@@ -43,7 +43,7 @@ export class HeavyWork implements Worker {
     this.#awaited = 0;
     this.#taken = length;
     this.#isUnused = true;
-    if (!this.onRoom()) this.end();
+    if (!this.onCapacity()) this.end();
   }
 
   /**
@@ -67,7 +67,7 @@ export class HeavyWork implements Worker {
     this.#taken = 0;
     this.#awaited = 0;
     this.#isUnused = false;
-    this.#room.leave(this);
-    if (taken > 0) this.#room.give(this, taken);
+    this.#budget.leave(this);
+    if (taken > 0) this.#budget.give(this, taken);
   }
 }

@@ -66,7 +66,7 @@ class Ceiling {
  * The run that holds the most is evicted from first, so that one large run does not affect other runs, nor one
  * namespace the others.
  */
-export class HeldRoom {
+export class RetainedBudget {
   readonly #bounds: HeldBounds;
   readonly #namespaces = new Map<string, Holders>();
   readonly #ceiling: Ceiling;

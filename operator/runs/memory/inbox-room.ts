@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 /** The budget of all engines together. Each engine whose inboxes are not empty gets an equal part. */
 export class SharedInbox {
   readonly #most: number;
-  #rooms = 0;
+  #activeEngines = 0;
 
   /** `maxLength` is in characters. Default: unlimited. */
   constructor(most = Infinity) {
@@ -13,17 +13,17 @@ export class SharedInbox {
   }
 
   get share(): number {
-    return this.#most / Math.max(1, this.#rooms);
+    return this.#most / Math.max(1, this.#activeEngines);
   }
 
   /** Records that an engine has started or stopped using the budget. */
   change(by: 1 | -1): void {
-    this.#rooms += by;
+    this.#activeEngines += by;
   }
 }
 
 /** The budget of all inboxes of one engine, in characters. */
-export class InboxRoom {
+export class InboxBudget {
   readonly #most: number;
   readonly #shared: SharedInbox;
   #taken = 0;

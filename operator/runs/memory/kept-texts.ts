@@ -2,10 +2,10 @@
 // it evict texts when the operator's memory limits are exceeded.
 import type { Kept } from '#core/workflow/state/run-state.ts';
 import type { KeptText } from '#core/workflow/state/left-texts.ts';
-import type { HeldRoom, Holder } from './held-room.ts';
+import type { RetainedBudget, Holder } from './held-room.ts';
 
 export interface KeptTextsOptions {
-  readonly room: HeldRoom;
+  readonly room: RetainedBudget;
   readonly namespace: string;
   /** Whether the text of a slot may be evicted, because the store has it and can return it when it is needed. */
   readonly mayLeave: (at: number) => boolean;

@@ -1,8 +1,8 @@
 // Bundles the three memory budgets that all runs of an operator share: retained results, unprocessed results, and texts
 // that are being fetched or published. It also triggers garbage collection after long lists.
-import { HeldRoom, type HeldBounds } from './held-room.ts';
+import { RetainedBudget, type HeldBounds } from './held-room.ts';
 import { SharedInbox } from './inbox-room.ts';
-import { WorkRoom, type WorkBounds } from './work-room.ts';
+import { WorkBudget, type WorkBounds } from './work-room.ts';
 
 /** The memory limits for the runs of all connections in one operator, in characters of results. */
 export interface MemoryBounds {
@@ -21,9 +21,9 @@ const taskLength = 8_000;
 
 /** The memory budgets that all runs of an operator share, whatever their connection. */
 export class RunsMemory {
-  readonly held: HeldRoom;
+  readonly held: RetainedBudget;
   readonly seen: SharedInbox;
-  readonly work: WorkRoom;
+  readonly work: WorkBudget;
 
   readonly #shed: () => void;
   #passed = 0;
@@ -31,9 +31,9 @@ export class RunsMemory {
   /** The limits default to unlimited. `collectGarbage` runs the garbage collector of the process. */
   constructor({ held, seen, work }: Partial<MemoryBounds> = {}, shed: () => void = () => undefined) {
     this.#shed = shed;
-    this.held = new HeldRoom(held);
+    this.held = new RetainedBudget(held);
     this.seen = new SharedInbox(seen);
-    this.work = new WorkRoom(work);
+    this.work = new WorkBudget(work);
   }
 
   /**

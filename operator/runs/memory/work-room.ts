@@ -25,7 +25,7 @@ interface Waiting {
  * A namespace that has used up its budget delays only its own runs. A request for more than the whole limit is granted
  * when nothing else is reserved.
  */
-export class WorkRoom {
+export class WorkBudget {
   readonly #bounds: WorkBounds;
   readonly #taken = new Map<string, number>();
   #all = 0;

@@ -10,7 +10,7 @@ import type { ResultGlance } from '#io/results/result-store.ts';
 import type { HoldersWord, Unaccounted } from './holders-word.ts';
 import { MissingMessages } from './missing-messages.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
-import type { InboxRoom } from '../memory/inbox-room.ts';
+import type { InboxBudget } from '../memory/inbox-room.ts';
 import { partsByBytes } from '../memory/parts-by-bytes.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import { tellingAsked, type Router } from '../ports/route.ts';
@@ -45,7 +45,7 @@ export interface SweepParts {
   /** Receives each result that is found, and knows what workers report about attempts without one. */
   readonly holders: HoldersWord;
   /** While this budget is full, the sweep waits and further results stay in the store. */
-  readonly room: InboxRoom;
+  readonly room: InboxBudget;
 }
 
 /** The sweep of one engine. */
@@ -53,7 +53,7 @@ export class Sweep {
   readonly #ports: RunPorts;
   readonly #drivers: () => Iterable<RunDriver>;
   readonly #holders: HoldersWord;
-  readonly #room: InboxRoom;
+  readonly #inboxBudget: InboxBudget;
   readonly #missingMessages: MissingMessages;
   #isRunning = false;
   #again = false;
@@ -63,7 +63,7 @@ export class Sweep {
     this.#ports = ports;
     this.#drivers = drivers;
     this.#holders = holders;
-    this.#room = room;
+    this.#inboxBudget = room;
     this.#missingMessages = new MissingMessages(ports);
   }
 
@@ -150,8 +150,8 @@ export class Sweep {
       if (glance === undefined || !mayHaveEnded(glance.head)) silent.push(each);
       else if (!this.#isTooLarge(each, glance)) ready.push({ outstanding: each, bytes: glance.bytes });
     });
-    for (const part of partsByBytes(ready, ({ bytes }) => bytes, this.#room.part)) {
-      await this.#makeRoom();
+    for (const part of partsByBytes(ready, ({ bytes }) => bytes, this.#inboxBudget.part)) {
+      await this.#waitForBudget();
       const texts = await this.#ports.results.read(part.map(({ outstanding }) => outstanding.id));
       part.forEach(({ outstanding: each }, index) => {
         const text = texts[index];
@@ -178,15 +178,15 @@ export class Sweep {
    * Waits until the inbox budget is no longer full. Halted runs discard their observations first. Throws if the other
    * runs free nothing in time.
    */
-  async #makeRoom(): Promise<void> {
-    if (this.#room.isFull)
+  async #waitForBudget(): Promise<void> {
+    if (this.#inboxBudget.isFull)
       for (const driver of this.#drivers()) if (driver.standsStill) driver.run.forgetObservations();
-    if (!this.#room.isFull) return;
+    if (!this.#inboxBudget.isFull) return;
     const { promise, resolve, reject } = Promise.withResolvers<undefined>();
     const takeBack = this.#ports.clock.after(patienceMs, () => {
       reject(new Error(`the results heard already wait to be decided on since ${patienceMs / 1000} s`));
     });
-    this.#room.onceFree(() => {
+    this.#inboxBudget.onceFree(() => {
       takeBack();
       resolve(undefined);
     });

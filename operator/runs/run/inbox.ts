@@ -2,11 +2,11 @@
 // counts against the engine's inbox budget.
 import { limits } from '#core/base/limits.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
-import type { InboxRoom } from '../memory/inbox-room.ts';
+import type { InboxBudget } from '../memory/inbox-room.ts';
 
 /** The unprocessed observations of one run, oldest first. */
 export class Inbox {
-  readonly #room: InboxRoom;
+  readonly #budget: InboxBudget;
   #seen: Observation[] = [];
   /** Observations that wait for texts from the store. They schedule no pass: one follows when the texts arrive. */
   #deferred: readonly Observation[] = [];
@@ -14,8 +14,8 @@ export class Inbox {
   /** The characters of the waiting observations and of those that are being processed. */
   #taken = 0;
 
-  constructor(room: InboxRoom) {
-    this.#room = room;
+  constructor(budget: InboxBudget) {
+    this.#budget = budget;
   }
 
   get isEmpty(): boolean {
@@ -39,7 +39,7 @@ export class Inbox {
     this.#seen.push(observation);
     this.#waiting += length;
     this.#taken += length;
-    this.#room.take(length);
+    this.#budget.take(length);
   }
 
   /**
@@ -78,7 +78,7 @@ export class Inbox {
   settle(): void {
     const settled = this.#taken - this.#waiting;
     this.#taken = this.#waiting;
-    if (settled !== 0) this.#room.give(settled);
+    if (settled !== 0) this.#budget.give(settled);
   }
 
   clear(): void {

@@ -4,7 +4,7 @@ import type { Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import type { GivenIds } from '../given-ids/given-ids.ts';
-import type { InboxRoom } from '../memory/inbox-room.ts';
+import type { InboxBudget } from '../memory/inbox-room.ts';
 import type { Router } from '../ports/route.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { RunSettings } from '../ports/run-settings.ts';
@@ -40,5 +40,5 @@ export interface LiveRunPorts
   /** The clock of the run's Redis. */
   readonly storeClock: Pick<StoreClock, 'nowMs' | 'latestMs'>;
   readonly window: Window;
-  readonly room: InboxRoom;
+  readonly room: InboxBudget;
 }

@@ -46,10 +46,10 @@ export class Outbox {
   }
 
   /** Whether one more message may be added. If not, the result of `remove` says when to check again. */
-  get hasRoom(): boolean {
-    const hasRoom = this.#length < limits.publishedBytesPerCall;
-    this.#isAwaited ||= !hasRoom;
-    return hasRoom;
+  get hasCapacity(): boolean {
+    const hasCapacity = this.#length < limits.publishedBytesPerCall;
+    this.#isAwaited ||= !hasCapacity;
+    return hasCapacity;
   }
 
   /** The oldest first. */

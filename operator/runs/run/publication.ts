@@ -50,7 +50,7 @@ export interface PublishingRun {
   readonly view: RunView;
   /** Ticks since the run began, on the clock of its Redis. */
   readonly nowTicks: number;
-  readonly outbox: Pick<Outbox, 'hasRoom'>;
+  readonly outbox: Pick<Outbox, 'hasCapacity'>;
   readonly supplies: { readonly work: Pick<HeavyWork, 'covers'> };
   readonly reported: Pick<ReportedTasks, 'trace'>;
   readonly given: Pick<GivenOfRun, 'take' | 'revokeOf'>;
@@ -143,7 +143,7 @@ function addUnpublished({ records, runAgain, fetch }: Lacking, attempt: DueAttem
 
 /** Whether the message may be published now. The outbox accepts only as much as other brokers can soon take. */
 function mayLeave(outbox: PublishingRun['outbox'], { route }: DueAttempt): boolean {
-  return route.sentBy === 'Store' || outbox.hasRoom;
+  return route.sentBy === 'Store' || outbox.hasCapacity;
 }
 
 /** Maximum number of attempts that may wait for texts at a time. The others are considered once these are published. */

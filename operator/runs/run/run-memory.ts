@@ -20,7 +20,7 @@ import type { RunState } from '#core/workflow/state/run-state.ts';
 import type { KeptText } from '#core/workflow/state/left-texts.ts';
 import { slotBytes, slotStateAt, tickMs, ticksSince, writeSlot, type Moment } from '#core/workflow/state/slots.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
-import { HeldRoom } from '../memory/held-room.ts';
+import { RetainedBudget } from '../memory/held-room.ts';
 import { KeptTexts } from '../memory/kept-texts.ts';
 import { partsOfLongLists } from '../memory/long-list-parts.ts';
 import type { RunsMemory } from '../memory/runs-memory.ts';
@@ -72,7 +72,7 @@ export class RunMemory {
     this.#context = context;
     this.#head = stored.head;
     this.texts = new KeptTexts({
-      room: context.memory?.held ?? new HeldRoom(),
+      room: context.memory?.held ?? new RetainedBudget(),
       namespace: context.run.namespace,
       mayLeave: (at) => this.#before?.kept.has(at) !== true && !this.#isFailure(at),
     });

@@ -7,13 +7,13 @@ import { HeavyWork } from '../memory/heavy-work.ts';
 import { partsByBytes } from '../memory/parts-by-bytes.ts';
 import type { RunMemory } from './run-memory.ts';
 import { isDone, type PassOutcome } from './turn.ts';
-import type { WorkRoom } from '../memory/work-room.ts';
+import type { WorkBudget } from '../memory/work-room.ts';
 
 export interface SuppliesOptions {
   readonly key: RunKey;
   readonly memory: RunMemory;
   readonly store: Pick<RunStore, 'texts'>;
-  readonly room: WorkRoom;
+  readonly room: WorkBudget;
 }
 
 /** Fetches the evicted texts of one run. */

@@ -26,7 +26,7 @@ export class AheadMessages {
    * each task that ends would be followed by an expedited one, and the messages behind would wait forever. `isSingle`
    * means that the run has no other task in flight, as in a chain.
    */
-  roomFor(isSingle: boolean, slots: number | undefined, nowMs: number): number {
+  allowanceFor(isSingle: boolean, slots: number | undefined, nowMs: number): number {
     if (slots === 1 && this.#inARow >= MOST_IN_A_ROW) return 0;
     const young = this.#messages.filter(({ atMs }) => nowMs - atMs < YOUNG_MS).length;
     const free = slotsForAhead(slots, isSingle) - this.#messages.length;

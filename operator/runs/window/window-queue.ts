@@ -4,7 +4,7 @@ import {
   allowedAhead,
   allowedUnclaimed,
   keyedPublishCapacityOf,
-  roomOf,
+  publishCapacityOf,
   type KeyedQueueLoad,
   type WindowFacts,
 } from '#core/workflow/decide/share-window.ts';
@@ -116,7 +116,7 @@ export class WindowQueue {
     const facts = this.#facts({ slots, nowMs });
     const hasStrangers = (this.#waiting ?? 0) > this.#inFlight + facts.endedLately + MOST_STRANGERS;
     const mayGo = !hasStrangers && this.#isBehind(part, { slots, nowMs });
-    const ahead = mayGo ? Math.min(count, this.#ahead.roomFor(part.inFlight === 1, this.#usable(slots), nowMs)) : 0;
+    const ahead = mayGo ? Math.min(count, this.#ahead.allowanceFor(part.inFlight === 1, this.#usable(slots), nowMs)) : 0;
     this.#ahead.add(part, ahead, nowMs);
     this.#lengths.moveAhead(part, ahead);
     this.#lengths.begin(this.#usable(slots), nowMs);
@@ -157,21 +157,21 @@ export class WindowQueue {
     this.#lengths.begin(this.#usable(slots), nowMs);
     if (this.#held === 0) return [];
     const dealt: Bid[] = [];
-    const room = (): number => roomOf(this.#facts({ slots, nowMs })) - this.#allotted;
+    const capacity = (): number => publishCapacityOf(this.#facts({ slots, nowMs })) - this.#allotted;
     const open = priorities.flatMap((priority) => this.#schedulers.get(priority) ?? []).filter((scheduler) => !scheduler.isEmpty);
     if (this.lines !== undefined) return this.#allocateKeyed(open, this.lines, { slots, nowMs });
     for (const scheduler of open) {
-      const permits = room();
+      const permits = capacity();
       if (permits <= 0) break;
       for (const [bid, share] of scheduler.share(permits)) dealt.push(this.#reserve(bid, share, nowMs));
     }
     // Narrow runs need not wait until a wide one frees capacity. While nobody takes messages, as when all workers have
     // long tasks, only a fixed number may exceed the limit, however many runs there are.
     const most = allowedAhead(slots);
-    const places = Math.min(this.#ahead.roomFor(true, this.#usable(slots), nowMs) - this.#allotted, room() + most);
+    const places = Math.min(this.#ahead.allowanceFor(true, this.#usable(slots), nowMs) - this.#allotted, capacity() + most);
     const urgent = places > 0 ? open.find(({ isEmpty }) => !isEmpty) : undefined;
     const mayGoAhead = (part: Part): boolean =>
-      this.#ahead.roomFor(part.inFlight === 0, this.#usable(slots), nowMs) > 0 &&
+      this.#ahead.allowanceFor(part.inFlight === 0, this.#usable(slots), nowMs) > 0 &&
       this.#isBehind(part, { slots, nowMs });
     for (const [bid, share] of urgent?.share(places, mayGoAhead) ?? []) dealt.push(this.#reserve(bid, share, nowMs));
     return dealt;
@@ -197,10 +197,10 @@ export class WindowQueue {
    */
   #allocateKeyed(open: readonly FairScheduler[], keyedFacts: KeyedQueueLoad, now: Now): readonly Bid[] {
     const [dealt, facts]: [Bid[], WindowFacts] = [[], this.#facts(now)];
-    const share = (room: number, mayHave?: (part: Part) => boolean): void => {
+    const share = (capacity: number, mayHave?: (part: Part) => boolean): void => {
       for (const scheduler of open) {
-        if (room <= this.#allotted) return;
-        for (const [bid, permits] of scheduler.share(room - this.#allotted, mayHave))
+        if (capacity <= this.#allotted) return;
+        for (const [bid, permits] of scheduler.share(capacity - this.#allotted, mayHave))
           dealt.push(this.#reserve(bid, permits, now.nowMs));
       }
     };
@@ -209,7 +209,7 @@ export class WindowQueue {
     share(keyedPublishCapacityOf(facts, keyedFacts.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known));
     const usual = (now.slots ?? 0) + allowedUnclaimed(facts);
     const hasLittle = (part: Part): boolean => heldBy(part) < usual;
-    share(Math.max(roomOf(facts), keyedPublishCapacityOf(facts, known)), hasLittle);
+    share(Math.max(publishCapacityOf(facts), keyedPublishCapacityOf(facts, known)), hasLittle);
     return dealt;
   }
 

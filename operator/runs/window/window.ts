@@ -21,7 +21,7 @@ export interface WindowOptions {
    */
   readonly capacityOf: (queue: string) => number | undefined;
   /** Called with the runs that now have permits. Each of them should soon request its grants. */
-  readonly onRoom: (runs: readonly string[]) => void;
+  readonly onCapacity: (runs: readonly string[]) => void;
 }
 
 interface Wanted {
@@ -201,7 +201,7 @@ export class Window {
       this.#isTelling = false;
       const runs = new Set([...this.#untold].flatMap(({ part, allotted }) => (allotted > 0 ? [part.run] : [])));
       this.#untold.clear();
-      if (runs.size > 0 && !this.#isClosed) this.#options.onRoom([...runs]);
+      if (runs.size > 0 && !this.#isClosed) this.#options.onCapacity([...runs]);
     });
   }
 

@@ -4,7 +4,7 @@ import type { CanvasBroker, SearchOrder } from '#io/brokers/canvas-broker.ts';
 import type { AmqpDelivery, AmqpFeed } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { HeldCanvases } from '#io/brokers/rabbitmq/held-canvases.ts';
 import { judgeTakesCanvases } from '#operator/conditions/takes-canvases.ts';
-import { noLoad, roomOf, type Load } from '#operator/controllers/canvas/canvas-room.ts';
+import { noLoad, capacityOf, type Load } from '#operator/controllers/canvas/canvas-room.ts';
 import { InnerCanvases } from '#operator/controllers/canvas/inner-canvases.ts';
 import { PermitLoans } from '#operator/controllers/canvas/lent-places.ts';
 import { canvasFacts } from '../../support/sent-canvas.ts';
@@ -23,7 +23,7 @@ test.each<{ why: string; canvases?: object; load?: Partial<Load>; owesRecords?: 
   { why: 'a Workflow would wait for memory', load: { unadmitted: 1 }, room: { lacksMemory: true, places: 0 } },
 ])('the room of a queue: $why', ({ canvases = {}, load, owesRecords = false, kind = 'Any' as const, room }) => {
   const loads = { objects: noLoad(), objectless: { ...noLoad(), ...load }, owesRecords };
-  expect(roomOf(queueWith(canvases), loads, kind)).toMatchObject(room);
+  expect(capacityOf(queueWith(canvases), loads, kind)).toMatchObject(room);
 });
 
 test.each([

@@ -18,7 +18,7 @@ function shareOfFirstTeam(slots: number, taskMsOf: Readonly<Record<string, numbe
   let [nowMs, seed] = [0, 7];
   const soon: (() => void)[] = [];
   const clock = { nowMs: () => nowMs, after: () => () => undefined, soon: (call: () => void) => void soon.push(call) };
-  const window = new Window({ clock, capacityOf: () => capacity, onRoom: (told) => told.forEach(take) });
+  const window = new Window({ clock, capacityOf: () => capacity, onCapacity: (told) => told.forEach(take) });
   const waiting: Sent[] = [];
   const running: (Sent & { readonly ms: number; readonly untilMs: number })[] = [];
   function take(run: string): void {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { HeldRoom } from '#operator/runs/memory/held-room.ts';
+import { RetainedBudget } from '#operator/runs/memory/held-room.ts';
 import { KeptTexts } from '#operator/runs/memory/kept-texts.ts';
 
 const text = (length: number): JsonText => `"${'x'.repeat(length - 2)}"` as JsonText;
 
-function runIn(room: HeldRoom, namespace = 'n', mayLeave: (at: number) => boolean = () => true): KeptTexts {
+function runIn(room: RetainedBudget, namespace = 'n', mayLeave: (at: number) => boolean = () => true): KeptTexts {
   const texts = new KeptTexts({ room, namespace, mayLeave });
   texts.count(true);
   return texts;
@@ -18,7 +18,7 @@ function heldOf(texts: KeptTexts): readonly number[] {
 
 describe('the texts that runs keep', () => {
   test('are held as long as there is room, then the oldest are left, with their lengths', () => {
-    const room = new HeldRoom({ run: 1_000, namespace: Infinity, all: Infinity });
+    const room = new RetainedBudget({ run: 1_000, namespace: Infinity, all: Infinity });
     const texts = runIn(room);
     for (let at = 0; at < 10; at += 1) texts.set(at, text(100));
     expect(heldOf(texts)).toHaveLength(10);
@@ -29,7 +29,7 @@ describe('the texts that runs keep', () => {
   });
 
   test('are left where they are long before those that are short', () => {
-    const room = new HeldRoom({ run: 50_000, namespace: Infinity, all: Infinity });
+    const room = new RetainedBudget({ run: 50_000, namespace: Infinity, all: Infinity });
     const texts = runIn(room);
     texts.set(1, text(100));
     for (const at of [2, 3, 4]) texts.set(at, text(20_000));
@@ -37,7 +37,7 @@ describe('the texts that runs keep', () => {
   });
 
   test('give way in the namespace that holds most, and there in the run that does', () => {
-    const room = new HeldRoom({ run: Infinity, namespace: Infinity, all: 1_000 });
+    const room = new RetainedBudget({ run: Infinity, namespace: Infinity, all: 1_000 });
     const [small, large, other] = [runIn(room, 'a'), runIn(room, 'a'), runIn(room, 'b')];
     small.set(1, text(100));
     for (let at = 0; at < 7; at += 1) large.set(at, text(100));
@@ -47,7 +47,7 @@ describe('the texts that runs keep', () => {
   });
 
   test('stay where the store has them not, and while they are in use', () => {
-    const room = new HeldRoom({ run: 0, namespace: 0, all: 0 });
+    const room = new RetainedBudget({ run: 0, namespace: 0, all: 0 });
     const texts = runIn(room, 'n', (at) => at !== 1);
     texts.set(1, text(10));
     texts.set(2, text(10));
@@ -60,7 +60,7 @@ describe('the texts that runs keep', () => {
   });
 
   test('cost no more where none of them can be left, such as the failures of very many tasks', () => {
-    const room = new HeldRoom({ run: 100_000, namespace: 100_000, all: 100_000 });
+    const room = new RetainedBudget({ run: 100_000, namespace: 100_000, all: 100_000 });
     let asked = 0;
     const runs = Array.from({ length: 10 }, () => runIn(room, 'n', () => (asked += 1) < 0));
     for (let at = 0; at < 1_000; at += 1) for (const run of runs) run.set(at, text(100));
@@ -69,7 +69,7 @@ describe('the texts that runs keep', () => {
   });
 
   test('that were in use are left again with those of others, however many they were', () => {
-    const room = new HeldRoom({ run: Infinity, namespace: 1_000, all: 1_000 });
+    const room = new RetainedBudget({ run: Infinity, namespace: 1_000, all: 1_000 });
     const [busy, idle] = [runIn(room), runIn(room)];
     busy.use(true);
     idle.use(true);
@@ -81,7 +81,7 @@ describe('the texts that runs keep', () => {
   });
 
   test('of a run that is over take up nothing, whatever is still told of it', () => {
-    const room = new HeldRoom();
+    const room = new RetainedBudget();
     const texts = runIn(room);
     texts.set(1, text(10));
     texts.count(false);

@@ -4,7 +4,7 @@ import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { rulesText } from '#core/traffic/traffic-rules.ts';
 import type { KeyQueuesDepth } from '#io/brokers/broker-depths.ts';
-import { findDemand, findRooms, type DemandSources } from '#operator/controllers/worker-pool/pool-demand.ts';
+import { findDemand, findQueueCapacities, type DemandSources } from '#operator/controllers/worker-pool/pool-demand.ts';
 import type { DepthReading } from '#operator/depths/depth-reading.ts';
 import { StalledQueues } from '#operator/depths/stalled-queues.ts';
 import type { JobDeps, JobScope } from '#operator/maintenance/job.ts';
@@ -109,7 +109,7 @@ describe('the demand of a queue with rules by key', () => {
 
   test('counts expected tasks as those of one key', () => {
     const own = poolOf('a');
-    expect([...findRooms(own, [own], sourcesOf({ lines: {} })).values()]).toEqual([{ elsewhere: 0, most: 1 }]);
+    expect([...findQueueCapacities(own, [own], sourcesOf({ lines: {} })).values()]).toEqual([{ elsewhere: 0, most: 1 }]);
   });
 });
 

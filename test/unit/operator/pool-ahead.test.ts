@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { AheadStatus } from '#core/resources/start-ahead.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { QueueRoom } from '#core/scaling/ahead/expected-load.ts';
+import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import type { EndingWork, ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
 import type { GuessOutcome } from '#core/scaling/ahead/guess.ts';
 import { noTelemetry } from '#core/telemetry/telemetry.ts';
@@ -17,7 +17,7 @@ interface Second {
   readonly ending?: readonly EndingWork[];
   readonly tasks?: number;
   readonly taken?: number;
-  readonly room?: QueueRoom;
+  readonly room?: QueueCapacity;
   /** A new operator begins. It has not taken over the runs yet. */
   readonly isNew?: boolean;
   readonly isUnwritten?: boolean;

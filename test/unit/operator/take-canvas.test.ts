@@ -3,7 +3,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { CanvasLoads } from '#operator/controllers/canvas/canvas-loads.ts';
-import { roomOf } from '#operator/controllers/canvas/canvas-room.ts';
+import { capacityOf } from '#operator/controllers/canvas/canvas-room.ts';
 import { largeBytesOf } from '#operator/controllers/canvas/canvas-workflow.ts';
 import { readCanvas, type CanvasReading } from '#operator/controllers/canvas/read-canvas.ts';
 import { takeCanvases, type Intake } from '#operator/controllers/canvas/take-canvas.ts';
@@ -117,5 +117,5 @@ test.each([
     objectless: noObjectlessRuns(),
     term: AbortSignal.abort(),
   } as unknown as ControllerDeps;
-  expect(roomOf(queue, await new CanvasLoads(deps).of(queue), 'Any')).toMatchObject(room);
+  expect(capacityOf(queue, await new CanvasLoads(deps).of(queue), 'Any')).toMatchObject(room);
 });

@@ -20,7 +20,7 @@ function openWorld(slots: number | undefined): World {
     clock,
     slots,
     told,
-    window: new Window({ clock, capacityOf: () => world.slots, onRoom: (runs) => told.push(runs) }),
+    window: new Window({ clock, capacityOf: () => world.slots, onCapacity: (runs) => told.push(runs) }),
   };
   return world;
 }

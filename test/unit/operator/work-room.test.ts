@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { HeavyWork } from '#operator/runs/memory/heavy-work.ts';
-import { WorkRoom } from '#operator/runs/memory/work-room.ts';
+import { WorkBudget } from '#operator/runs/memory/work-room.ts';
 
 const mib = 1024 * 1024;
 
 /** Runs by name, over 64 MiB of which a namespace has half; `told` are those for which room was found later. */
-function runsIn(room: WorkRoom) {
+function runsIn(room: WorkBudget) {
   const told: string[] = [];
   const run = (name: string, namespace: string): HeavyWork => {
     const work = new HeavyWork(room, namespace);
-    work.onRoom = () => told.push(name) > 0;
+    work.onCapacity = () => told.push(name) > 0;
     return work;
   };
   return { told, run };
@@ -19,14 +19,14 @@ const bounds = { namespace: 32 * mib, all: 64 * mib };
 
 describe('what runs are at that is large', () => {
   test('goes on at once while it is small, whatever others are at', () => {
-    const room = new WorkRoom({ namespace: 0, all: 0 });
+    const room = new WorkBudget({ namespace: 0, all: 0 });
     const { run } = runsIn(room);
     expect(run('a', 'n').covers(60 * mib)).toBe(true);
     expect(run('b', 'n').covers(mib)).toBe(true);
   });
 
   test('waits for others of the namespace, and holds up none of another', () => {
-    const room = new WorkRoom(bounds);
+    const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [first, second, other] = [run('first', 'n'), run('second', 'n'), run('other', 'm')];
     expect([first.covers(20 * mib), second.covers(20 * mib), other.covers(20 * mib)]).toEqual([true, false, true]);
@@ -36,7 +36,7 @@ describe('what runs are at that is large', () => {
   });
 
   test('has its turn when nothing else is taken, should it be more than there is', () => {
-    const room = new WorkRoom(bounds);
+    const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [small, large, late] = [run('small', 'a'), run('large', 'b'), run('late', 'c')];
     expect([small.covers(20 * mib), large.covers(100 * mib)]).toEqual([true, false]);
@@ -50,7 +50,7 @@ describe('what runs are at that is large', () => {
   });
 
   test('keeps its place in the row, however often it asks', () => {
-    const room = new WorkRoom(bounds);
+    const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, first, second] = [run('busy', 'n'), run('first', 'n'), run('second', 'n')];
     busy.covers(30 * mib);
@@ -63,10 +63,10 @@ describe('what runs are at that is large', () => {
   });
 
   test('takes nothing for a run that does not come for it, and waits no more for one that has ended', () => {
-    const room = new WorkRoom(bounds);
+    const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, gone, ended, next] = [run('busy', 'n'), run('gone', 'n'), run('ended', 'n'), run('next', 'n')];
-    gone.onRoom = () => false;
+    gone.onCapacity = () => false;
     for (const each of [busy, gone, ended, next]) each.covers(30 * mib);
     ended.end();
     busy.settle();
@@ -76,10 +76,10 @@ describe('what runs are at that is large', () => {
   });
 
   test('is taken once by who waits behind a run that does not come for its turn', () => {
-    const room = new WorkRoom(bounds);
+    const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, gone, next] = [run('busy', 'a'), run('gone', 'b'), run('next', 'c')];
-    gone.onRoom = () => false;
+    gone.onCapacity = () => false;
     busy.covers(60 * mib);
     expect([gone.covers(10 * mib), next.covers(10 * mib)]).toEqual([false, false]);
     busy.settle();
@@ -89,7 +89,7 @@ describe('what runs are at that is large', () => {
   });
 
   test('is kept past turns that do not use it, for the outcome of a run comes after them', () => {
-    const room = new WorkRoom(bounds);
+    const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, first, second] = [run('busy', 'n'), run('first', 'n'), run('second', 'n')];
     for (const each of [busy, first, second]) each.covers(20 * mib);
@@ -101,7 +101,7 @@ describe('what runs are at that is large', () => {
   });
 
   test('costs no more than moments in all where thousands of a namespace wait their turn', () => {
-    const room = new WorkRoom(bounds);
+    const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const runs = Array.from({ length: 2_000 }, (_, index) => run(String(index), 'n'));
     const before = process.threadCpuUsage();

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   allowedUnclaimed,
-  roomOf,
+  publishCapacityOf,
   shareFairly,
   unclaimedOf,
   type WindowFacts,
@@ -24,7 +24,7 @@ describe('room in a queue', () => {
     ['messages of others in the broker take no room from ours', { inFlight: 10, mostWaiting: 9_000 }, 36],
   ];
   test.each(cases)('%s', (_name, facts, room) => {
-    expect(Math.max(0, roomOf({ ...idle, ...facts }))).toBe(room);
+    expect(Math.max(0, publishCapacityOf({ ...idle, ...facts }))).toBe(room);
   });
 
   test('when it is filled, exactly what is allowed is unclaimed', () => {
@@ -36,7 +36,7 @@ describe('room in a queue', () => {
     });
     fc.assert(
       fc.property(facts, (before) => {
-        const room = Math.max(0, roomOf(before));
+        const room = Math.max(0, publishCapacityOf(before));
         const { mostWaiting } = before;
         const after = {
           ...before,

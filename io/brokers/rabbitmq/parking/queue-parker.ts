@@ -155,19 +155,19 @@ export class QueueParker {
   }
 
   /** Collects the messages that have arrived, after a short wait if there are none. */
-  async #receive(tap: QueueTap, room: number): Promise<void> {
-    if (room > 0 && this.#consumer === undefined && !tap.hasWoken) {
+  async #receive(tap: QueueTap, freeBytes: number): Promise<void> {
+    if (freeBytes > 0 && this.#consumer === undefined && !tap.hasWoken) {
       // Unlike a consumer, this call reports its failure. It also shows how large the messages are.
       const { deliveries } = await tap.take(1);
       [this.isFailing, this.#presence] = [false, { ...this.#presence, aloneMs: ALONE_MS }];
       this.#add(deliveries);
-      this.#listen(tap, room - (deliveries[0]?.text.length ?? 0));
+      this.#listen(tap, freeBytes - (deliveries[0]?.text.length ?? 0));
       return;
     }
     if (!tap.hasWoken) {
       const { promise, resolve } = Promise.withResolvers<undefined>();
       this.#wake = () => resolve(undefined);
-      const cancel = processTimers.after(room > 0 && this.waiting === 0 ? IDLE_MS : WAITING_MS, this.#wake);
+      const cancel = processTimers.after(freeBytes > 0 && this.waiting === 0 ? IDLE_MS : WAITING_MS, this.#wake);
       await promise;
       cancel();
     }
@@ -181,15 +181,15 @@ export class QueueParker {
   }
 
   /** The prefetch is a power of two, so that it seldom changes. */
-  #prefetchFor(room: number): number {
-    const fitting = Math.min(room, BYTES_AHEAD) / this.#longest;
+  #prefetchFor(freeBytes: number): number {
+    const fitting = Math.min(freeBytes, BYTES_AHEAD) / this.#longest;
     // The size of the messages is unknown until one has arrived.
     const most = this.#longest > 1 ? MOST_AHEAD : 1;
-    return room <= 0 ? 0 : Math.min(most, 2 ** Math.floor(Math.log2(Math.max(1, fitting))));
+    return freeBytes <= 0 ? 0 : Math.min(most, 2 ** Math.floor(Math.log2(Math.max(1, fitting))));
   }
 
-  #listen(tap: QueueTap, room: number): void {
-    const prefetch = this.#prefetchFor(room);
+  #listen(tap: QueueTap, freeBytes: number): void {
+    const prefetch = this.#prefetchFor(freeBytes);
     if (prefetch === 0) return;
     this.#consumer = { prefetch, end: new AbortController() };
     tap.listen(this.#consumer.end.signal, prefetch, () => this.#wake());
