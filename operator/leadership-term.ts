@@ -27,9 +27,9 @@ import { DeletedNamespaces } from './observed/deleted-namespaces.ts';
 import { aheadGroup } from './observed/object-groups.ts';
 import { queuesOf } from './observed/routed-queue.ts';
 import { StuckPools } from './observed/stuck-pools.ts';
-import { memoryShares, payloadsWithin } from './runs/memory/memory-shares.ts';
+import { memoryLimitsFor, payloadsWithin } from './runs/memory/memory-shares.ts';
 import { RunsMemory } from './runs/memory/runs-memory.ts';
-import type { Share } from './shares/share.ts';
+import type { Partition } from './shares/share.ts';
 
 export interface TermOptions extends Pick<
   ControllerDeps,
@@ -45,7 +45,7 @@ export interface TermOptions extends Pick<
 
 /** The state of a term that is exposed in metrics and on the Lease. */
 export interface TermFacts {
-  readonly share: Share;
+  readonly share: Partition;
   readonly connections: Pick<ConnectionRegistry, 'namespaces' | 'listReady'>;
   /** The controllers by name. */
   readonly loops: ReadonlyMap<string, ControllerLoop>;
@@ -96,12 +96,12 @@ function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptio
     { client, allowedHosts: config.allowedHosts, mayShare, log, share, timers, open: ports.open },
     (ref) => queuesOf(reflectors, ref).length > 0,
   );
-  const [depths, shares] = [new Depths(), memoryShares(config.memoryBytes)];
+  const [depths, memoryBudgets] = [new Depths(), memoryLimitsFor(config.memoryBytes)];
   const isLeading = (): boolean => !term.aborted && isCertain();
   const capacity = new LiveCapacity({ reflectors, readingOf: (ref) => depths.get(ref), nowMs: () => timers.nowMs() });
   const engines = new EngineRegistry({
     ...{ ...shared, isLeading, tracing, cacheConfig: config, engineOn: ports.engineOn },
-    ...{ payloadLimits: payloadsWithin(config.payloadLimits, shares), memory: new RunsMemory(shares, shedGarbage) },
+    ...{ payloadLimits: payloadsWithin(config.payloadLimits, memoryBudgets), memory: new RunsMemory(memoryBudgets, shedGarbage) },
     capacityOf: ({ ref }, queue) => capacity.capacityOf(ref, queue),
     imagesIn: (namespace) => new QueueImages(namespace, reflectors),
     connectionOf: (ref) => {

@@ -10,8 +10,8 @@ import type { Config } from './config.ts';
 import { leaseTimes, runLeaderGate } from './control/leader-gate.ts';
 import type { Reflectors } from './observed/reflectors.ts';
 import { divideWork, type DividingOptions } from './shares/divide-work.ts';
-import { OwnShare, type Copy } from './shares/own-share.ts';
-import { allNamespaces, type Share } from './shares/share.ts';
+import { LocalPartition, type Copy } from './shares/own-share.ts';
+import { allNamespaces, type Partition } from './shares/share.ts';
 
 export interface LeadingOptions extends Pick<DividingOptions, 'connected'> {
   readonly client: KubeClient;
@@ -19,7 +19,7 @@ export interface LeadingOptions extends Pick<DividingOptions, 'connected'> {
   readonly log: Log;
   readonly reflectors: Reflectors;
   /** Runs one term as leader in the namespaces of the partition. */
-  readonly lead: (term: AbortSignal, isCertain: () => boolean, share: Share) => Promise<void>;
+  readonly lead: (term: AbortSignal, isCertain: () => boolean, share: Partition) => Promise<void>;
 }
 
 /** Competes for leadership, and leads whenever it is won, until the signal aborts. */
@@ -27,7 +27,7 @@ export async function runLeading(options: LeadingOptions, signal: AbortSignal): 
   const { client, config, log, reflectors, connected, lead } = options;
   const leaseLocation = { client, name: { namespace: config.namespace, name: config.leaseName } };
   if (config.dividesWork !== false && (await mayDivide(leaseLocation, log, signal))) {
-    const share = new OwnShare(Object.values(reflectors) as readonly Copy[], processTimers);
+    const share = new LocalPartition(Object.values(reflectors) as readonly Copy[], processTimers);
     const lease = { ...leaseLocation, pod: config.podName, unique: randomBytes(6).toString('hex') };
     const shared = { lease, share, config, log, connected, timers: processTimers };
     return divideWork({ ...shared, lead: (term, isCertain) => lead(term, isCertain, share) }, signal);

@@ -2,7 +2,7 @@
 // slow.
 
 /** The fraction of time that the callback may take. A slower callback is called less often. */
-const share = 0.1;
+const maxTimeFraction = 0.1;
 const longestPauseMs = 1_000;
 
 /** Calls a function after a short delay, once for all requests made in the meantime. */
@@ -26,7 +26,7 @@ export class Throttle {
       const startedMs = performance.now();
       this.#call();
       const costMs = performance.now() - startedMs;
-      this.#pauseMs = Math.min(longestPauseMs, Math.max(this.#leastMs, costMs / share));
+      this.#pauseMs = Math.min(longestPauseMs, Math.max(this.#leastMs, costMs / maxTimeFraction));
     }, this.#pauseMs);
   }
 

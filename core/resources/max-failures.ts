@@ -5,20 +5,20 @@ import { limits } from '#core/base/limits.ts';
 /** A count, or a percentage such as `2%`. A map may count items instead of members: `100 items`, `2% of items`. */
 export type MaxFailures = number | string;
 
-const share = '(100|\\d\\d?(\\.\\d{1,3})?)%';
-const shareShape = `^${share}$`;
-const mapShape = `^(${share}( of items)?|\\d{1,6} items?)$`;
+const percentage = '(100|\\d\\d?(\\.\\d{1,3})?)%';
+const percentagePattern = `^${percentage}$`;
+const mapShape = `^(${percentage}( of items)?|\\d{1,6} items?)$`;
 const neither = `must be a count from 0 to ${limits.canvasMembers}, or a share from 0% to 100% with up to three decimals, such as 2% or 0.5%`;
 
 export function isMaxFailures(value: unknown): value is MaxFailures {
-  if (typeof value === 'string') return new RegExp(shareShape).test(value);
+  if (typeof value === 'string') return new RegExp(percentagePattern).test(value);
   return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= limits.canvasMembers;
 }
 
 export const maxFailuresSchema = () =>
   z
     .custom<MaxFailures>(isMaxFailures, neither)
-    .meta({ 'x-kubernetes-int-or-string': true, pattern: shareShape, minimum: 0 })
+    .meta({ 'x-kubernetes-int-or-string': true, pattern: percentagePattern, minimum: 0 })
     .exactOptional();
 
 /** Like `isMaxFailures`, for a map. */

@@ -14,7 +14,7 @@ export function isEarly(eta: string, nowMs: number): boolean {
 }
 
 /** Returns the fraction of a queue's messages that need a worker soon, from the etas of a non-empty sample. */
-export function workShareOf(etas: readonly string[], nowMs: number): number {
+export function dueFractionOf(etas: readonly string[], nowMs: number): number {
   return etas.filter((eta) => !isEarly(eta, nowMs)).length / etas.length;
 }
 
@@ -24,12 +24,12 @@ export function workShareOf(etas: readonly string[], nowMs: number): number {
  */
 export function withoutEarly(
   loads: ReadonlyMap<string, QueueLoad>,
-  shares: ReadonlyMap<string, number>,
+  fractions: ReadonlyMap<string, number>,
 ): ReadonlyMap<string, QueueLoad> {
   const left = new Map(loads);
-  const unsorted = [...loads].filter(([queue, load]) => shares.has(queue) && sizeOf(load) > 0);
+  const unsorted = [...loads].filter(([queue, load]) => fractions.has(queue) && sizeOf(load) > 0);
   for (const [queue, { waiting, held, inFlight }] of unsorted) {
-    const part = (count: number): number => Math.ceil(count * (shares.get(queue) ?? 1));
+    const part = (count: number): number => Math.ceil(count * (fractions.get(queue) ?? 1));
     const claimed = new Map([...inFlight].map(([pool, count]) => [pool, part(count)]));
     left.set(queue, { waiting: part(waiting), held, inFlight: claimed });
   }

@@ -4,18 +4,18 @@
 import { type Demand, sumDemand } from './demand.ts';
 
 /** The facts about a pool that matter when work is divided. */
-export interface PoolShare {
+export interface PoolCapacity {
   readonly key: string;
   /** The broker's names of the queues that it serves. */
   readonly queues: readonly string[];
   /** How many tasks it can serve at its maximum size: replicas × slots × tasks per slot. */
   readonly capacity: number;
   /** Present while something prevents its pods from running. */
-  readonly stuck?: StuckShare | undefined;
+  readonly stuck?: StuckCapacity | undefined;
 }
 
 /** The capacity, in tasks, of a pool whose additional pods cannot run. */
-export interface StuckShare {
+export interface StuckCapacity {
   /** The tasks that its running pods can serve. */
   readonly running: number;
   /**
@@ -46,12 +46,12 @@ type Leftover = Map<string, { waiting: number; held: number }>;
  * A stuck pool gets what its running pods can do. It also keeps demand for the pods that it has requested, although
  * other pools get that work too. The demand of a pool is undefined if the load of one of its queues is unknown.
  */
-export function shareDemand(pools: readonly PoolShare[], loads: Loads): ReadonlyMap<string, Demand | undefined> {
+export function divideDemand(pools: readonly PoolCapacity[], loads: Loads): ReadonlyMap<string, Demand | undefined> {
   const left: Leftover = new Map([...loads].map(([queue, { waiting, held }]) => [queue, { waiting, held }]));
   const heirs = new Map([...loads.keys()].map((queue) => [queue, heirOf(queue, pools)]));
-  const isHeir = (pool: PoolShare, queue: string): boolean => heirs.get(queue) === pool;
+  const isHeir = (pool: PoolCapacity, queue: string): boolean => heirs.get(queue) === pool;
   const known = pools.filter(({ queues }) => queues.every((queue) => loads.has(queue)));
-  const shares = new Map(
+  const demands = new Map(
     known.map((pool) => {
       const inFlight = pool.queues.reduce(
         (sum, queue) => sum + inFlightOf(pool, isHeir(pool, queue), loads.get(queue)),
@@ -62,20 +62,20 @@ export function shareDemand(pools: readonly PoolShare[], loads: Loads): Readonly
   );
   for (const pool of known) {
     const inherited = pool.queues.filter((queue) => isHeir(pool, queue));
-    const share = takeRest(shares.get(pool.key), inherited, left);
-    shares.set(pool.key, pool.stuck === undefined || inherited.length > 0 ? share : holdOn(share, pool, loads));
+    const demand = takeRest(demands.get(pool.key), inherited, left);
+    demands.set(pool.key, pool.stuck === undefined || inherited.length > 0 ? demand : holdOn(demand, pool, loads));
   }
-  return new Map(pools.map(({ key }) => [key, shares.get(key)]));
+  return new Map(pools.map(({ key }) => [key, demands.get(key)]));
 }
 
 /** Returns the pool that gets the work that exceeds the capacity of all pools. */
-function heirOf(queue: string, pools: readonly PoolShare[]): PoolShare | undefined {
+function heirOf(queue: string, pools: readonly PoolCapacity[]): PoolCapacity | undefined {
   const serving = pools.filter(({ queues }) => queues.includes(queue));
   return serving.findLast(({ stuck }) => stuck === undefined) ?? serving.at(-1);
 }
 
 /** The messages of unknown workers count for the overflow pool. */
-function inFlightOf(pool: PoolShare, isHeir: boolean, load: QueueLoad | undefined): number {
+function inFlightOf(pool: PoolCapacity, isHeir: boolean, load: QueueLoad | undefined): number {
   const own = load?.inFlight.get(pool.key) ?? 0;
   return isHeir ? own + (load?.inFlight.get('') ?? 0) : own;
 }
@@ -90,8 +90,8 @@ function takeUpTo(
   });
 }
 
-function takeRest(share: Demand = none, queues: readonly string[], left: Leftover): Demand {
-  return queues.reduce((sum, queue) => takeFrom(queue, { share: sum, room: Infinity, left }), share);
+function takeRest(demand: Demand = none, queues: readonly string[], left: Leftover): Demand {
+  return queues.reduce((sum, queue) => takeFrom(queue, { share: sum, room: Infinity, left }), demand);
 }
 
 const none: Demand = { waiting: 0, held: 0, inFlight: 0 };
@@ -111,8 +111,8 @@ function takeFrom(
  * Gives a stuck pool as much of the other pools' work as its requested pods could do. So it continues to request those
  * pods, and no more.
  */
-function holdOn(share: Demand, { stuck, queues }: PoolShare, loads: Loads): Demand {
+function holdOn(demand: Demand, { stuck, queues }: PoolCapacity, loads: Loads): Demand {
   const all = queues.reduce((sum, queue) => sum + (loads.get(queue)?.waiting ?? 0) + (loads.get(queue)?.held ?? 0), 0);
-  const wish = Math.min(all, (stuck?.asked ?? 0) - share.inFlight);
-  return { ...share, waiting: Math.max(share.waiting, wish - share.held) };
+  const wish = Math.min(all, (stuck?.asked ?? 0) - demand.inFlight);
+  return { ...demand, waiting: Math.max(demand.waiting, wish - demand.held) };
 }

@@ -1,6 +1,6 @@
 // Balances namespaces across the operator replicas: assigns new namespaces, reassigns those of operators that are gone,
 // and plans moves to even out the load. Namespaces that may share a Redis always stay with one operator.
-import { destinationOf, handedOver, nobody, ownedBy, withMoves, type Shares } from './shares.ts';
+import { destinationOf, handedOver, nobody, ownedBy, withMoves, type Partitions } from './shares.ts';
 
 /** The inputs that decide where a namespace goes. */
 export interface Demand {
@@ -29,18 +29,18 @@ export function joinedGroups(groups: readonly (readonly string[])[]): Demand['gr
  * Assigns each of these namespaces that has no owner to the least loaded operator, and reunites groups that are split.
  * Returns the same object if nothing changes.
  */
-export function placed(shares: Shares, namespaces: Iterable<string>, demand: Demand): Shares {
+export function placed(partitions: Partitions, namespaces: Iterable<string>, demand: Demand): Partitions {
   const isSettled = (namespace: string): boolean =>
-    shares.owners.has(namespace) &&
-    demand.groupOf(namespace).every((each) => destinationOf(shares, each) === destinationOf(shares, namespace));
+    partitions.owners.has(namespace) &&
+    demand.groupOf(namespace).every((each) => destinationOf(partitions, each) === destinationOf(partitions, namespace));
   const open = [...namespaces].filter((namespace) => !isSettled(namespace));
-  if (open.length === 0 || shares.operators.length === 0) return shares;
-  return withGroups(shares, unitsOf(open, demand).toReversed(), loadsOf(shares, demand));
+  if (open.length === 0 || partitions.operators.length === 0) return partitions;
+  return withGroups(partitions, unitsOf(open, demand).toReversed(), loadsOf(partitions, demand));
 }
 
-function withGroups(shares: Shares, units: readonly Unit[], loads: Map<string, number>): Shares {
-  const owners = new Map(shares.owners);
-  let next: Shares = { ...shares, owners };
+function withGroups(partitions: Partitions, units: readonly Unit[], loads: Map<string, number>): Partitions {
+  const owners = new Map(partitions.owners);
+  let next: Partitions = { ...partitions, owners };
   for (const { group, weight } of units) {
     const isNew = !group.some((namespace) => owners.has(namespace));
     const first = group.find((namespace) => owners.has(namespace)) ?? group[0] ?? '';
@@ -56,22 +56,22 @@ function withGroups(shares: Shares, units: readonly Unit[], loads: Map<string, n
  * Removes operators that have stopped or are unresponsive. Their namespaces go to the others, and no other namespace
  * moves.
  */
-export function withoutOperators(shares: Shares, gone: readonly string[], demand: Demand): Shares {
-  if (gone.length === 0) return shares;
-  const operators = shares.operators.filter((operator) => !gone.includes(operator));
-  const moves = new Map([...shares.moves].filter(([, destination]) => !gone.includes(destination)));
-  const left = gone.flatMap((operator) => ownedBy(shares, operator));
+export function withoutOperators(partitions: Partitions, gone: readonly string[], demand: Demand): Partitions {
+  if (gone.length === 0) return partitions;
+  const operators = partitions.operators.filter((operator) => !gone.includes(operator));
+  const moves = new Map([...partitions.moves].filter(([, destination]) => !gone.includes(destination)));
+  const left = gone.flatMap((operator) => ownedBy(partitions, operator));
   const needed = left.filter((namespace) => moves.get(namespace) !== nobody);
-  return placed(handedOver({ ...shares, operators, moves }, left), needed, demand);
+  return placed(handedOver({ ...partitions, operators, moves }, left), needed, demand);
 }
 
 /**
  * Requests moves until no further one would make the partitions more even. Returns the same object if none is needed.
  */
-export function spread(shares: Shares, demand: Demand): Shares {
-  const units = unitsOf([...shares.owners.keys()], demand).filter(({ weight }) => weight > 0);
-  const loads = loadsOf(shares, demand);
-  for (let next = shares; ;) {
+export function spread(partitions: Partitions, demand: Demand): Partitions {
+  const units = unitsOf([...partitions.owners.keys()], demand).filter(({ weight }) => weight > 0);
+  const loads = loadsOf(partitions, demand);
+  for (let next = partitions; ;) {
     const to = lightest(loads);
     const least = loads.get(to) ?? 0;
     const [best] = units
@@ -81,7 +81,7 @@ export function spread(shares: Shares, demand: Demand): Shares {
       .toSorted((one, other) => other.load - one.load);
     if (best === undefined) return next;
     loads.set(best.from, best.load - best.weight).set(to, least + best.weight);
-    const owned = best.group.filter((namespace) => shares.owners.has(namespace));
+    const owned = best.group.filter((namespace) => partitions.owners.has(namespace));
     next = withMoves(next, owned, to);
   }
 }
@@ -103,10 +103,10 @@ function unitsOf(namespaces: readonly string[], { inUse, groupOf, busy }: Demand
 }
 
 /** The load of each operator once all moves are done. */
-function loadsOf(shares: Shares, demand: Demand): Map<string, number> {
-  const loads = new Map(shares.operators.map((operator) => [operator, 0]));
-  for (const { group, weight } of unitsOf([...shares.owners.keys()], demand)) {
-    const operator = destinationOf(shares, group[0] ?? '') ?? nobody;
+function loadsOf(partitions: Partitions, demand: Demand): Map<string, number> {
+  const loads = new Map(partitions.operators.map((operator) => [operator, 0]));
+  for (const { group, weight } of unitsOf([...partitions.owners.keys()], demand)) {
+    const operator = destinationOf(partitions, group[0] ?? '') ?? nobody;
     if (loads.has(operator)) loads.set(operator, (loads.get(operator) ?? 0) + weight);
   }
   return loads;

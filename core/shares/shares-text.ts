@@ -1,22 +1,22 @@
 // Encodes and parses the assignment of namespaces to operators, as it is stored in an annotation of the operators'
 // Lease.
-import { nobody, ownedBy, type Shares } from './shares.ts';
+import { nobody, ownedBy, type Partitions } from './shares.ts';
 
 /**
  * Writes one human-readable line for each operator: `<identity>: ml shop>next-identity`. A namespace that is moving has
  * its destination after `>`. No pod or namespace name contains these characters.
  */
-export function sharesText(shares: Shares): string {
-  const { operators, moves } = shares;
+export function encodePartitions(partitions: Partitions): string {
+  const { operators, moves } = partitions;
   const word = (namespace: string): string =>
     moves.has(namespace) ? `${namespace}>${moves.get(namespace) ?? nobody}` : namespace;
   const line = (operator: string): string =>
-    [`${operator}:`, ...ownedBy(shares, operator).toSorted().map(word)].join(' ');
+    [`${operator}:`, ...ownedBy(partitions, operator).toSorted().map(word)].join(' ');
   return operators.map((operator) => `${line(operator)}\n`).join('');
 }
 
 /** Inverse of `encodePartitions`. Ignores lines that name no operator, and moves to an unknown one. */
-export function parseShares(text: string): Shares {
+export function parsePartitions(text: string): Partitions {
   const lines = text
     .split('\n')
     .map((line) => line.trim().split(/\s+/))

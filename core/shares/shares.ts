@@ -7,7 +7,7 @@
 export const nobody = '';
 
 /** Which operator owns which namespace. */
-export interface Shares {
+export interface Partitions {
   /** The identities of the operators, the oldest first. */
   readonly operators: readonly string[];
   /** Namespace → one of `operators`. */
@@ -16,42 +16,42 @@ export interface Shares {
   readonly moves: ReadonlyMap<string, string>;
 }
 
-export const noShares: Shares = { operators: [], owners: new Map(), moves: new Map() };
+export const noPartitions: Partitions = { operators: [], owners: new Map(), moves: new Map() };
 
 /** The namespaces that an operator owns, including those that it has been asked to release. */
-export function ownedBy({ owners }: Shares, operator: string): string[] {
+export function ownedBy({ owners }: Partitions, operator: string): string[] {
   return [...owners].flatMap(([namespace, owner]) => (owner === operator ? [namespace] : []));
 }
 
 /** The owner of the namespace after any pending move. Undefined if it has no owner. */
-export function destinationOf({ owners, moves }: Shares, namespace: string): string | undefined {
+export function destinationOf({ owners, moves }: Partitions, namespace: string): string | undefined {
   return moves.get(namespace) ?? owners.get(namespace);
 }
 
-export function withOperator(shares: Shares, operator: string): Shares {
-  return shares.operators.includes(operator) ? shares : { ...shares, operators: [...shares.operators, operator] };
+export function withOperator(partitions: Partitions, operator: string): Partitions {
+  return partitions.operators.includes(operator) ? partitions : { ...partitions, operators: [...partitions.operators, operator] };
 }
 
 /** Requests that the owners of these namespaces release them to `destination`. */
-export function withMoves(shares: Shares, namespaces: readonly string[], destination: string): Shares {
-  if (namespaces.length === 0) return shares;
-  const moves = new Map(shares.moves);
+export function withMoves(partitions: Partitions, namespaces: readonly string[], destination: string): Partitions {
+  if (namespaces.length === 0) return partitions;
+  const moves = new Map(partitions.moves);
   for (const namespace of namespaces) {
-    if (shares.owners.get(namespace) === destination) moves.delete(namespace);
+    if (partitions.owners.get(namespace) === destination) moves.delete(namespace);
     else moves.set(namespace, destination);
   }
-  return { ...shares, moves };
+  return { ...partitions, moves };
 }
 
 /** Completes the moves of namespaces that their owner has released. One without a destination then has no owner. */
-export function handedOver(shares: Shares, namespaces: readonly string[]): Shares {
-  if (namespaces.length === 0) return shares;
-  const [owners, moves] = [new Map(shares.owners), new Map(shares.moves)];
+export function handedOver(partitions: Partitions, namespaces: readonly string[]): Partitions {
+  if (namespaces.length === 0) return partitions;
+  const [owners, moves] = [new Map(partitions.owners), new Map(partitions.moves)];
   for (const namespace of namespaces) {
     const destination = moves.get(namespace) ?? nobody;
     moves.delete(namespace);
     if (destination === nobody) owners.delete(namespace);
     else owners.set(namespace, destination);
   }
-  return { ...shares, owners, moves };
+  return { ...partitions, owners, moves };
 }

@@ -10,7 +10,7 @@ import { conditionOf, tasksWait, type QueueSeen, type Why } from './why.ts';
 /**
  * Messages without the key are reported from this number and this fraction on. Fewer are probably meant to have none.
  */
-const [MIN_MISSING_KEYS, MIN_MISSING_SHARE] = [20, 0.05];
+const [MIN_MISSING_KEYS, MIN_MISSING_FRACTION] = [20, 0.05];
 
 /** Formats the number of keys: `3 keys`, or `more than 50,000 keys`. */
 export function keysText({ keys = 0, hasMoreKeys }: BacklogFields): string {
@@ -80,7 +80,7 @@ function isKeyNotFound(queue: QueueSeen): boolean {
 export function missingKeyWarning(queue: QueueSeen): Why | undefined {
   const { metadata, spec, status: { missingKey = 0, keyed = missingKey } = {} } = queue;
   const effects = effectsOfMissingKey(spec);
-  const areMany = missingKey >= Math.max(MIN_MISSING_KEYS, keyed * MIN_MISSING_SHARE);
+  const areMany = missingKey >= Math.max(MIN_MISSING_KEYS, keyed * MIN_MISSING_FRACTION);
   if (!areMany || effects.length === 0 || isKeyNotFound(queue)) return undefined;
   const counts = `${numberText(missingKey)} of ${numberText(keyed)} messages in TaskQueue ${metadata.name}`;
   const sentence = `${counts} lacked their key, and so ${effects.join(' or ')}; if callers pass the argument both by name and by position, write alternatives such as kwargs.tenant | args[0]`;

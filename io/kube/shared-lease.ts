@@ -2,8 +2,8 @@
 // of the Lease hold the assignment, and a heartbeat counter for each operator.
 import type { Timers } from '#core/base/timers.ts';
 import { withoutOperators, type Demand } from '#core/shares/divide.ts';
-import { parseShares, sharesText } from '#core/shares/shares-text.ts';
-import { noShares, withOperator, type Shares } from '#core/shares/shares.ts';
+import { parsePartitions, encodePartitions } from '#core/shares/shares-text.ts';
+import { noPartitions, withOperator, type Partitions } from '#core/shares/shares.ts';
 import { processTimers } from '../process-timers.ts';
 import { MAX_SILENCE_PER_POLL_MS, patchLease, readLease, writeLease } from './lease-object.ts';
 import type { LeaseObject, LeaseSpec } from './lease-object.ts';
@@ -11,7 +11,7 @@ import type { LeaseOptions } from './lease.ts';
 import { microTime } from './micro-time.ts';
 import { isLaterVersion } from './object.ts';
 
-export const sharesAnnotation = 'arpeggio.dev/shares';
+export const partitionsAnnotation = 'arpeggio.dev/shares';
 /** Each operator has one annotation with this prefix, and changes it with each renewal. */
 const renewalPrefix = 'renewed.arpeggio.dev/';
 
@@ -41,7 +41,7 @@ export class SharedLease {
   readonly #options: SharedLeaseOptions;
   readonly #timers: Timers;
   #known: LeaseObject | undefined;
-  #parsed = { text: '', shares: noShares };
+  #parsed = { text: '', shares: noPartitions };
   #renewals = 0;
   #polledAtMs = -Infinity;
   /** Each holder's last heartbeat, and how long we have not seen it change. */
@@ -54,8 +54,8 @@ export class SharedLease {
   }
 
   /** The assignment as of the API server's latest response. Empty while nobody shares the Lease. */
-  get shares(): Shares {
-    return this.#sharesIn(this.#known);
+  get partitions(): Partitions {
+    return this.#partitionsIn(this.#known);
   }
 
   /** The holders that have not renewed for the duration of the Lease, or whose pod now runs this process. */
@@ -65,7 +65,7 @@ export class SharedLease {
     const isGone = (holder: string, silentMs: number): boolean =>
       holder === this.identity
         ? // Our own identity counts as dead only if somebody has removed the partitions annotation.
-          silentMs > believedMs && this.shares.operators.length === 0
+          silentMs > believedMs && this.partitions.operators.length === 0
         : silentMs > believedMs || holder.split('_')[0] === pod;
     return [...this.#silences].flatMap(([holder, { ms }]) => (isGone(holder, ms) ? [holder] : []));
   }
@@ -74,7 +74,7 @@ export class SharedLease {
   async tryAcquire(): Promise<boolean> {
     for (let tries = 0; tries < MOST_TRIES; tries += 1) {
       await this.refresh();
-      const { shares, gone } = this;
+      const { partitions: shares, gone } = this;
       if (shares.operators.length === 0 && this.#silences.size > gone.length) return false;
       const joined = withoutOperators(withOperator(shares, this.identity), gone, this.#options.demand());
       if (await this.change(joined)) return true;
@@ -91,13 +91,13 @@ export class SharedLease {
     const patch = { metadata: { annotations: this.#renewal() }, spec: { renewTime: this.#timeText() } };
     const renewed = await patchLease(this.#options, patch);
     this.#see(renewed, before);
-    return this.#sharesIn(renewed).operators.includes(this.identity);
+    return this.#partitionsIn(renewed).operators.includes(this.identity);
   }
 
   /** Leaves the holders, and gives our namespaces to them. The last one frees the Lease. */
   async release(): Promise<void> {
-    for (let tries = 0; tries < MOST_TRIES && this.shares.operators.includes(this.identity); tries += 1) {
-      if (await this.change(withoutOperators(this.shares, [this.identity], this.#options.demand()))) return;
+    for (let tries = 0; tries < MOST_TRIES && this.partitions.operators.includes(this.identity); tries += 1) {
+      if (await this.change(withoutOperators(this.partitions, [this.identity], this.#options.demand()))) return;
       await this.refresh();
     }
   }
@@ -112,7 +112,7 @@ export class SharedLease {
    * Replaces the partitions with `next`, which must have just been computed from the current ones. False if somebody
    * wrote first. Throws `KubeError`.
    */
-  async change(next: Shares): Promise<boolean> {
+  async change(next: Partitions): Promise<boolean> {
     const before = this.#known;
     const metadata = { ...(before?.metadata ?? this.#options.name), annotations: this.#annotationsFor(next) };
     const written = await writeLease(this.#options, { metadata, spec: this.#specFor(next) });
@@ -120,15 +120,15 @@ export class SharedLease {
     return written !== undefined;
   }
 
-  #annotationsFor(next: Shares): Readonly<Record<string, string>> {
+  #annotationsFor(next: Partitions): Readonly<Record<string, string>> {
     const renewals = new Set(next.operators.map(renewalKeyOf));
-    const all = { ...this.#known?.metadata.annotations, ...this.#renewal(), [sharesAnnotation]: sharesText(next) };
+    const all = { ...this.#known?.metadata.annotations, ...this.#renewal(), [partitionsAnnotation]: encodePartitions(next) };
     const isKept = ([key, text]: [string, string]): boolean =>
-      key.startsWith(renewalPrefix) ? renewals.has(key) : key !== sharesAnnotation || text !== '';
+      key.startsWith(renewalPrefix) ? renewals.has(key) : key !== partitionsAnnotation || text !== '';
     return Object.fromEntries(Object.entries(all).filter(isKept));
   }
 
-  #specFor({ operators: [holderIdentity = ''] }: Shares): LeaseSpec {
+  #specFor({ operators: [holderIdentity = ''] }: Partitions): LeaseSpec {
     const known = this.#known?.spec ?? {};
     const renewTime = this.#timeText();
     const isNew = holderIdentity !== '' && holderIdentity !== known.holderIdentity;
@@ -148,11 +148,11 @@ export class SharedLease {
     return microTime(nowMs());
   }
 
-  #sharesIn(lease: LeaseObject | undefined): Shares {
-    const text = lease?.metadata.annotations?.[sharesAnnotation] ?? '';
-    if (text !== this.#parsed.text) this.#parsed = { text, shares: parseShares(text) };
+  #partitionsIn(lease: LeaseObject | undefined): Partitions {
+    const text = lease?.metadata.annotations?.[partitionsAnnotation] ?? '';
+    if (text !== this.#parsed.text) this.#parsed = { text, shares: parsePartitions(text) };
     const { shares } = this.#parsed;
-    return shares.operators.includes(lease?.spec?.holderIdentity ?? '') ? shares : noShares;
+    return shares.operators.includes(lease?.spec?.holderIdentity ?? '') ? shares : noPartitions;
   }
 
   /**
@@ -175,7 +175,7 @@ export class SharedLease {
 
   #signsOfLife(): (readonly [holder: string, sign: string | undefined])[] {
     const { metadata, spec: { holderIdentity = '' } = {} } = this.#known ?? {};
-    const { operators } = this.shares;
+    const { operators } = this.partitions;
     if (operators.length > 0) return operators.map((each) => [each, metadata?.annotations?.[renewalKeyOf(each)]]);
     return holderIdentity === '' ? [] : [[holderIdentity, metadata?.resourceVersion]];
   }

@@ -23,8 +23,8 @@ export function withBoundedWrites(source: string, key = 'KEYS[1]'): string {
 }
 
 /** Lets a script run in a full Redis until this fraction of the reserve is used. */
-export function withReserve(source: string, key = 'KEYS[1]', share = 1): string {
-  return `${reserveLua}useReserve(${key}, ${share})\n${source}`;
+export function withReserve(source: string, key = 'KEYS[1]', fraction = 1): string {
+  return `${reserveLua}useReserve(${key}, ${fraction})\n${source}`;
 }
 
 /** Runs commands atomically, however full Redis is. Resolves to their replies. */

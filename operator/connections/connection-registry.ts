@@ -2,7 +2,7 @@
 // jobs get connections here. Each is opened on first use and closed when it has been idle for a while.
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '#io/process-timers.ts';
-import type { Share } from '../shares/share.ts';
+import type { Partition } from '../shares/share.ts';
 import { ConnectionKeeper, type KeeperOptions } from './connection-keeper.ts';
 import { connectionKeyOf, type ConnectionRef, type ConnectionState, type OpenConnection } from './connection-state.ts';
 
@@ -18,7 +18,7 @@ interface RegistryOptions extends KeeperOptions {
    * This operator's partition. Connections of other namespaces stay `Opening`, because another operator leads there.
    * Default: all namespaces.
    */
-  readonly share?: Share | undefined;
+  readonly share?: Partition | undefined;
 }
 
 interface Entry {

@@ -7,7 +7,7 @@ import { processTimers } from '#io/process-timers.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { eventLoopSlice } from '#io/time-slice.ts';
-import { allNamespaces, type Share } from '../shares/share.ts';
+import { allNamespaces, type Partition } from '../shares/share.ts';
 import { WorkQueue } from './work-queue.ts';
 
 /** When to reconcile the key again even if nothing changes. */
@@ -44,7 +44,7 @@ export interface ControllerOptions {
   readonly log: Log;
   readonly signal: AbortSignal;
   /** This operator's partition. Keys of other namespaces are skipped. Default: all namespaces. */
-  readonly share?: Share | undefined;
+  readonly share?: Partition | undefined;
   /** Default: the timers of the process. */
   readonly timers?: Timers;
   /** Default: no metrics are recorded. */

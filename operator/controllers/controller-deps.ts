@@ -25,7 +25,7 @@ import type { DeletedNamespaces } from '../observed/deleted-namespaces.ts';
 import type { SilentWorker } from '../observed/silent-worker.ts';
 import type { StuckPools } from '../observed/stuck-pools.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
-import type { Share } from '../shares/share.ts';
+import type { Partition } from '../shares/share.ts';
 import type { TermPorts } from '../term-ports.ts';
 
 /**
@@ -36,7 +36,7 @@ export interface ControllerDeps {
   readonly client: KubeClient;
   readonly reflectors: Reflectors;
   /** The partition: the namespaces in which this operator leads. */
-  readonly share: Share;
+  readonly share: Partition;
   readonly connections: ConnectionRegistry;
   readonly depths: Depths;
   /** Pools that cannot run their pods. */

@@ -11,7 +11,7 @@ import type { ConnectionRegistry } from '../connections/connection-registry.ts';
 import { connectionKeyOf, failureOf, type ConnectionRef } from '../connections/connection-state.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import { queuesOf, wireNameOf } from '../observed/routed-queue.ts';
-import type { Share } from '../shares/share.ts';
+import type { Partition } from '../shares/share.ts';
 
 interface ConfigMap extends KubeObject {
   /** Maps `<namespace>_<connection>` to the wire names of its queues, one per line. */
@@ -21,7 +21,7 @@ interface ConfigMap extends KubeObject {
 type Rows = readonly (readonly [key: string, lines: string])[];
 
 export interface RememberingParts {
-  readonly share: Share;
+  readonly share: Partition;
   readonly client: KubeClient;
   readonly config: Pick<Config, 'namespace' | 'leaseName' | 'watchNamespaces'>;
   readonly connections: Pick<ConnectionRegistry, 'get'>;

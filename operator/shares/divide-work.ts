@@ -6,12 +6,12 @@ import { joinedGroups, type Demand } from '#core/shares/divide.ts';
 import { SharedLease, type SharedLeaseOptions } from '#io/kube/shared-lease.ts';
 import type { Config } from '../config.ts';
 import { leaseTimes, runLeaderGate } from '../control/leader-gate.ts';
-import { holdShare, type HoldOptions } from './hold-share.ts';
-import type { OwnShare } from './own-share.ts';
+import { holdPartition, type HoldOptions } from './hold-share.ts';
+import type { LocalPartition } from './own-share.ts';
 
 export interface DividingOptions extends Pick<HoldOptions, 'connected'> {
   readonly lease: Omit<SharedLeaseOptions, 'demand' | 'durationSeconds' | 'timers'>;
-  readonly share: OwnShare;
+  readonly share: LocalPartition;
   readonly config: Pick<Config, 'sharedConnections' | 'busyNamespaces'>;
   readonly log: Log;
   readonly timers: Timers;
@@ -27,7 +27,7 @@ export function divideWork(options: DividingOptions, signal: AbortSignal): Promi
   const lease = new SharedLease({ ...options.lease, demand, timers, durationSeconds: leaseTimes.durationSeconds });
   const hold = (held: AbortSignal, isCertain: () => boolean): Promise<void> => {
     const runTerm = (term: AbortSignal): Promise<void> => lead(term, isCertain);
-    return holdShare({ lease, share, demand, connected, isCertain, log, timers, runTerm }, held);
+    return holdPartition({ lease, share, demand, connected, isCertain, log, timers, runTerm }, held);
   };
   return runLeaderGate({ lease, log, timers, lead: hold }, signal);
 }

@@ -2,13 +2,13 @@
 // updates the assignment when namespaces or replicas come and go.
 import type { Timers } from '#core/base/timers.ts';
 import { placed, spread, withoutOperators, type Demand } from '#core/shares/divide.ts';
-import { handedOver, nobody, ownedBy, withMoves, type Shares } from '#core/shares/shares.ts';
+import { handedOver, nobody, ownedBy, withMoves, type Partitions } from '#core/shares/shares.ts';
 import type { SharedLease } from '#io/kube/shared-lease.ts';
 import { leaseTimes } from '../control/leader-gate.ts';
-import type { OwnShare } from './own-share.ts';
-import { ShareWork, type ShareWorkOptions } from './share-work.ts';
+import type { LocalPartition } from './own-share.ts';
+import { TermRunner, type TermRunnerOptions } from './share-work.ts';
 
-export const shareTimes = {
+export const partitionTimes = {
   /**
    * Namespaces are rebalanced when the set of operators has been stable for this long. In a rollout an old pod stops
    * sooner, and the new one gets its namespaces without disturbing the others.
@@ -18,9 +18,9 @@ export const shareTimes = {
   forgetAfterMs: 5 * 60_000,
 } as const;
 
-export interface HoldOptions extends ShareWorkOptions {
-  readonly lease: Pick<SharedLease, 'identity' | 'shares' | 'gone' | 'refresh' | 'change'>;
-  readonly share: OwnShare;
+export interface HoldOptions extends TermRunnerOptions {
+  readonly lease: Pick<SharedLease, 'identity' | 'partitions' | 'gone' | 'refresh' | 'change'>;
+  readonly share: LocalPartition;
   readonly demand: () => Demand;
   /** The namespaces in which the running term has a connection. */
   readonly connected: () => ReadonlySet<string>;
@@ -33,9 +33,9 @@ export interface HoldOptions extends ShareWorkOptions {
  * Also keeps the partitions of all operators complete and balanced. Resolves when the signal has aborted or the others
  * have removed this operator, and its work has ended.
  */
-export async function holdShare(options: HoldOptions, signal: AbortSignal): Promise<void> {
-  const work = new ShareWork(options);
-  const holder = new ShareHolder(options, work, signal);
+export async function holdPartition(options: HoldOptions, signal: AbortSignal): Promise<void> {
+  const work = new TermRunner(options);
+  const holder = new PartitionHolder(options, work, signal);
   const stop = (): void => {
     work.abort(signal.reason);
     holder.wake();
@@ -51,9 +51,9 @@ export async function holdShare(options: HoldOptions, signal: AbortSignal): Prom
   }
 }
 
-class ShareHolder {
+class PartitionHolder {
   readonly #options: HoldOptions;
-  readonly #work: ShareWork;
+  readonly #work: TermRunner;
   readonly #signal: AbortSignal;
   /** Since when each of this operator's namespaces has had no work. */
   #idleSinceMs = new Map<string, number>();
@@ -62,7 +62,7 @@ class ShareHolder {
   #isFailing = false;
   #wake: () => void = () => undefined;
 
-  constructor(options: HoldOptions, work: ShareWork, signal: AbortSignal) {
+  constructor(options: HoldOptions, work: TermRunner, signal: AbortSignal) {
     this.#options = options;
     this.#work = work;
     this.#signal = signal;
@@ -70,7 +70,7 @@ class ShareHolder {
 
   get isMember(): boolean {
     const { lease } = this.#options;
-    return !this.#signal.aborted && !this.#work.hasFailed && lease.shares.operators.includes(lease.identity);
+    return !this.#signal.aborted && !this.#work.hasFailed && lease.partitions.operators.includes(lease.identity);
   }
 
   wake(): void {
@@ -81,7 +81,7 @@ class ShareHolder {
   async step(): Promise<void> {
     const { lease, log, isCertain } = this.#options;
     const demand = this.#options.demand();
-    const kept = ownedBy(lease.shares, lease.identity).filter((namespace) => !lease.shares.moves.has(namespace));
+    const kept = ownedBy(lease.partitions, lease.identity).filter((namespace) => !lease.partitions.moves.has(namespace));
     this.#trackIdle(kept, demand);
     const leaving = this.#leaving(new Set(kept), demand);
     if (leaving.length > 0) {
@@ -92,7 +92,7 @@ class ShareHolder {
     if (isCertain()) this.#work.workIn(kept);
     const next = this.#next(demand);
     try {
-      await (next === lease.shares ? this.#pollLater() : this.#change(next));
+      await (next === lease.partitions ? this.#pollLater() : this.#change(next));
       this.#isFailing = false;
     } catch (error) {
       if (!this.#isFailing) log.warn({ err: error }, 'cannot read or change the shares in the lease; trying again');
@@ -117,11 +117,11 @@ class ShareHolder {
   }
 
   /** The desired assignment. Returns the same object if nothing needs to change. */
-  #next(demand: Demand): Shares {
+  #next(demand: Demand): Partitions {
     const { lease, share, timers } = this.#options;
-    const { shares, identity, gone } = lease;
+    const { partitions: shares, identity, gone } = lease;
     const stopped = ownedBy(shares, identity).filter((each) => shares.moves.has(each) && !share.has(each));
-    const idle = [...this.#idleSinceMs].filter(([, sinceMs]) => timers.nowMs() - sinceMs > shareTimes.forgetAfterMs);
+    const idle = [...this.#idleSinceMs].filter(([, sinceMs]) => timers.nowMs() - sinceMs > partitionTimes.forgetAfterMs);
     const forgotten = idle.map(([namespace]) => namespace);
     const alive = withoutOperators(withMoves(handedOver(shares, stopped), forgotten, nobody), gone, demand);
     const complete = placed(alive, demand.inUse, demand);
@@ -132,17 +132,17 @@ class ShareHolder {
    * Each move interrupts the operator that gives a namespace up, so namespaces that come and go do not trigger a
    * rebalance.
    */
-  #spreadIfDue(shares: Shares, demand: Demand): Shares {
+  #spreadIfDue(shares: Partitions, demand: Demand): Partitions {
     const nowMs = this.#options.timers.nowMs();
     const among = [...shares.operators, ...demand.busy.filter((namespace) => demand.inUse.has(namespace))].join();
-    if (among !== this.#spreading.among) this.#spreading = { among, atMs: nowMs + shareTimes.spreadAfterMs };
+    if (among !== this.#spreading.among) this.#spreading = { among, atMs: nowMs + partitionTimes.spreadAfterMs };
     if (nowMs < this.#spreading.atMs) return shares;
     const even = spread(shares, demand);
     if (even === shares) this.#spreading = { among, atMs: Infinity };
     return even;
   }
 
-  async #change(next: Shares): Promise<void> {
+  async #change(next: Partitions): Promise<void> {
     const { lease, log, timers } = this.#options;
     const { gone } = lease;
     if (await lease.change(next)) {
@@ -156,9 +156,9 @@ class ShareHolder {
   /** Waits, and then rereads the Lease. An operator that is alone learns enough from the responses to its renewals. */
   async #pollLater(): Promise<void> {
     const { lease, timers } = this.#options;
-    const isAlone = lease.shares.operators.length === 1;
+    const isAlone = lease.partitions.operators.length === 1;
     await this.#rest(isAlone ? leaseTimes.renewEveryMs : leaseTimes.retryEveryMs * (0.8 + timers.chance() * 0.4));
-    if (lease.shares.operators.length > 1 && this.isMember) await lease.refresh();
+    if (lease.partitions.operators.length > 1 && this.isMember) await lease.refresh();
   }
 
   #rest(ms: number): Promise<void> {

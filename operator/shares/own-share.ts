@@ -3,7 +3,7 @@
 import type { Timers } from '#core/base/timers.ts';
 import { nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Reflector } from '#io/kube/reflector.ts';
-import type { Share } from './share.ts';
+import type { Partition } from './share.ts';
 
 export type Copy = Pick<Reflector<KubeObject>, 'subscribeToAll' | 'limitListeners' | 'retell'>;
 
@@ -11,7 +11,7 @@ export type Copy = Pick<Reflector<KubeObject>, 'subscribeToAll' | 'limitListener
 const neededForMs = 60_000;
 
 /** The partition of this process. It lasts through all its terms. */
-export class OwnShare implements Share {
+export class LocalPartition implements Partition {
   readonly #copies: readonly Copy[];
   readonly #timers: Timers;
   #namespaces: ReadonlySet<string> = new Set();

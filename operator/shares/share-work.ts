@@ -1,22 +1,22 @@
 // Starts and ends the leadership terms of one operator replica, so that it works in exactly the namespaces that are
 // assigned to it. A running term can gain namespaces, but must end before it gives up one that has work.
 import type { Log } from '#core/base/log.ts';
-import type { OwnShare } from './own-share.ts';
+import type { LocalPartition } from './own-share.ts';
 
-export interface ShareWorkOptions {
-  readonly share: Pick<OwnShare, 'namespaces' | 'has' | 'set'>;
+export interface TermRunnerOptions {
+  readonly share: Pick<LocalPartition, 'namespaces' | 'has' | 'set'>;
   readonly log: Log;
   /** Works in the namespaces of the partition until the signal aborts. */
   readonly runTerm: (term: AbortSignal) => Promise<void>;
 }
 
 /** Runs at most one term at a time. */
-export class ShareWork {
-  readonly #options: ShareWorkOptions;
+export class TermRunner {
+  readonly #options: TermRunnerOptions;
   #term: { readonly ending: AbortController; readonly ended: Promise<void> } | undefined;
   #hasFailed = false;
 
-  constructor(options: ShareWorkOptions) {
+  constructor(options: TermRunnerOptions) {
     this.#options = options;
   }
 

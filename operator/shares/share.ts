@@ -8,7 +8,7 @@
  * The watch caches can be read for all namespaces, so that a run or a pod of another operator never appears to be
  * deleted.
  */
-export interface Share {
+export interface Partition {
   has(namespace: string): boolean;
   /**
    * Calls `listener` with gained namespaces, before the watch caches report their objects as new. Another operator may
@@ -20,4 +20,4 @@ export interface Share {
 }
 
 /** The partition of an operator that leads alone. */
-export const allNamespaces: Share = { has: () => true, onGain: () => () => undefined, needs: () => undefined };
+export const allNamespaces: Partition = { has: () => true, onGain: () => () => undefined, needs: () => undefined };

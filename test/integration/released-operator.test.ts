@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { parseShares } from '#core/shares/shares-text.ts';
+import { parsePartitions } from '#core/shares/shares-text.ts';
 import { ownedBy } from '#core/shares/shares.ts';
 import type { LeaseObject } from '#io/kube/lease-object.ts';
-import { sharesAnnotation } from '#io/kube/shared-lease.ts';
+import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { leasePath } from '../released/format-3-lab.ts';
@@ -64,7 +64,7 @@ describe.each(releasesSince(3))('the operator of $version', ({ commit }) => {
   /** How many namespaces each pod has. Empty while any moves. */
   async function shareSizes(): Promise<Record<string, number>> {
     const { metadata } = (await lab.cluster.api.expect('GET', leasePath)) as LeaseObject;
-    const shares = parseShares(metadata.annotations?.[sharesAnnotation] ?? '');
+    const shares = parsePartitions(metadata.annotations?.[partitionsAnnotation] ?? '');
     const operators = shares.moves.size > 0 ? [] : shares.operators;
     return Object.fromEntries(operators.map((each) => [each.split('_')[0]!, ownedBy(shares, each).length]));
   }

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { parseShares } from '#core/shares/shares-text.ts';
+import { parsePartitions } from '#core/shares/shares-text.ts';
 import { ownedBy } from '#core/shares/shares.ts';
 import type { LeaseObject } from '#io/kube/lease-object.ts';
-import { sharesAnnotation } from '#io/kube/shared-lease.ts';
+import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { freePort } from '../../tools/cluster/free-port.ts';
 import { operatorName, operatorNamespace } from '../support/chart.ts';
@@ -84,7 +84,7 @@ const holder = async (): Promise<string> => podOf((await readLease()).spec?.hold
 
 /** The namespaces of each pod. Empty while any moves. */
 async function readShares(): Promise<Record<string, string>> {
-  const shares = parseShares((await readLease()).metadata.annotations?.[sharesAnnotation] ?? '');
+  const shares = parsePartitions((await readLease()).metadata.annotations?.[partitionsAnnotation] ?? '');
   const operators = shares.moves.size > 0 ? [] : shares.operators;
   return Object.fromEntries(operators.map((each) => [podOf(each), ownedBy(shares, each).toSorted().join(' ')]));
 }

@@ -32,7 +32,7 @@ describe('a run whose connection is given up while it decides leaves all room to
     }
     // The next engine that hears anything has all of it.
     memory.seen.change(1);
-    expect(memory.seen.share).toBe(1_000);
+    expect(memory.seen.limitPerEngine).toBe(1_000);
   });
 
   test('what it was about to fetch', async () => {

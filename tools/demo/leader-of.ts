@@ -1,6 +1,6 @@
-import { parseShares } from '#core/shares/shares-text.ts';
+import { parsePartitions } from '#core/shares/shares-text.ts';
 import type { LeaseObject } from '#io/kube/lease-object.ts';
-import { sharesAnnotation } from '#io/kube/shared-lease.ts';
+import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
 import { OPERATOR_NAMESPACE } from './install.ts';
 import type { Kubectl } from './kubectl.ts';
 
@@ -8,7 +8,7 @@ import type { Kubectl } from './kubectl.ts';
 export async function leaderOf(kubectl: Kubectl, namespace: string): Promise<string> {
   const { metadata } = await kubectl.read<LeaseObject>(['get', 'lease', 'arpeggio-operator', '-n', OPERATOR_NAMESPACE]);
   const [pod] =
-    parseShares(metadata.annotations?.[sharesAnnotation] ?? '')
+    parsePartitions(metadata.annotations?.[partitionsAnnotation] ?? '')
       .owners.get(namespace)
       ?.split('_') ?? [];
   if (pod === undefined) throw new Error(`the Lease of the operator gives the namespace ${namespace} to no pod`);

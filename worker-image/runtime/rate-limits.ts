@@ -11,7 +11,7 @@ import type { Delayed } from './delayed.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 /** How often messages that cannot start here soon are requeued, so that other workers can take them. */
-const SHARE_EVERY_MS = 10_000;
+const REQUEUE_INTERVAL_MS = 10_000;
 /** Maximum number of a task's messages that are requeued at once. */
 const MOST_SHARED = 1_000;
 
@@ -103,7 +103,7 @@ export class RateLimits {
   waits(task: string): void {
     const limit = this.#limits.get(task);
     if (limit !== undefined) this.#scheduleNext(task, limit);
-    if (!this.#isSharing) this.#shareLater();
+    if (!this.#isSharing) this.#scheduleRequeue();
   }
 
   #scheduleNext(task: string, limit: Limit): void {
@@ -125,16 +125,16 @@ export class RateLimits {
     this.#scheduleNext(task, limit);
   }
 
-  #shareLater(): void {
+  #scheduleRequeue(): void {
     const { clock, isAlone, handBack, delayed } = this.#options;
     if (isAlone) return;
     this.#isSharing = true;
-    clock.after(SHARE_EVERY_MS, () => {
+    clock.after(REQUEUE_INTERVAL_MS, () => {
       this.#isSharing = false;
       const waiting = [...this.#limits].filter(([task]) => delayed.countLimited(task) > 0);
-      if (waiting.length > 0) this.#shareLater();
+      if (waiting.length > 0) this.#scheduleRequeue();
       const late = waiting.flatMap(([task, { everyMs }]) => {
-        const soon = Math.ceil(SHARE_EVERY_MS / everyMs) + 1;
+        const soon = Math.ceil(REQUEUE_INTERVAL_MS / everyMs) + 1;
         return delayed.takeLimited(task, Math.max(soon, delayed.countLimited(task) - MOST_SHARED));
       });
       handBack(late);

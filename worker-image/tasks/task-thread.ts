@@ -35,7 +35,7 @@ async function runBatch(registry: Registry, first: number, calls: readonly Packe
     atStake = undefined;
     const [goesOn, tookMs] = [link.isAbandoned() || wantsExit, performance.now() - beganMs];
     const wantsNext = !goesOn && at + 1 < calls.length;
-    const isShared = wantsNext && share(link, { n, outcome, tookMs });
+    const isShared = wantsNext && shareResult(link, { n, outcome, tookMs });
     // The claim comes first: when the main thread learns of this end, it knows whether the next call has started.
     const hasNext = wantsNext && gate?.claim(n + 1) === true;
     if (isShared && hasNext) continue;
@@ -49,7 +49,7 @@ function kibibytesInUse(): number {
 }
 
 /** Writes a plain result to shared memory. Returns false if the outcome needs a message. */
-function share(link: ThreadHost, { n, outcome, tookMs }: { n: number; outcome: CallOutcome; tookMs: number }): boolean {
+function shareResult(link: ThreadHost, { n, outcome, tookMs }: { n: number; outcome: CallOutcome; tookMs: number }): boolean {
   if (link.hasSentMessage() || outcome.kind !== 'Succeeded' || outcome.binary !== undefined) return false;
   return results?.write(n, outcome.resultText, tookMs) === true;
 }

@@ -36,9 +36,9 @@ export function givenUpRecord(view: View, excess: Excess, nowTicks: number): Rec
 
 function excessText(step: PlanStep, { failed, members, items }: Excess): string {
   const maxFailures = maxFailuresOf(step) ?? 0;
-  const share = String(maxFailures).includes('%') ? ` (${maxFailures})` : '';
+  const percentage = String(maxFailures).includes('%') ? ` (${maxFailures})` : '';
   const counts = items === undefined ? `${failed} of ${members} members` : `${items.failed} of ${items.all} items`;
-  return `${counts} failed, and maxFailures allows ${allowedFailures(maxFailures, items?.all ?? members)}${share}`;
+  return `${counts} failed, and maxFailures allows ${allowedFailures(maxFailures, items?.all ?? members)}${percentage}`;
 }
 
 function nameOf(step: PlanStep): string {

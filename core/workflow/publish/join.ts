@@ -37,10 +37,10 @@ export function joinFor(
   if (isRead && isList) return undefined;
   const room = Math.min(maxJoinBytes(planned, payloadLimits.listBytes), maxListCapacityOf(step));
   // Results up to this size fit even if every step has one, so most runs need no counting.
-  const share = Math.floor(room / slotCount(plan, state.maps));
+  const bytesPerSlot = Math.floor(room / slotCount(plan, state.maps));
   return {
     key: String(slotOf(plan, state.maps, planned.list, member)),
-    above: Math.max(share, isRead ? limits.conditionValueBytes : shortBytes),
+    above: Math.max(bytesPerSlot, isRead ? limits.conditionValueBytes : shortBytes),
     room,
     most: resultLimitOf(plan, step.index, payloadLimits),
     isList,

@@ -145,8 +145,8 @@ function stateWithin(map: string): string {
  * down.
  */
 function completed(own: Tally, rest: Known['rest']): Tally {
-  const share = own.unlisted / rest.unlisted;
-  const add = (key: 'done' | 'failed' | 'running'): number => own[key] + Math.floor(rest[key] * share);
+  const fraction = own.unlisted / rest.unlisted;
+  const add = (key: 'done' | 'failed' | 'running'): number => own[key] + Math.floor(rest[key] * fraction);
   // Failed tasks are listed first, so unlisted failures are assumed to be tolerated if all listed ones are.
   const allowed = own.allowed > 0 && own.allowed === own.failed ? add('failed') : own.allowed;
   // Status does not count the unlisted tasks that were cancelled.

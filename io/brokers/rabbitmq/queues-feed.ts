@@ -137,8 +137,8 @@ export class QueuesFeed implements AmqpFeed {
         const tap = this.#next((each) => isOpen(each) && (each.hasWoken || !isWoken));
         if (tap === undefined) break;
         const allowed = left.get(tap.queue) ?? Infinity;
-        const share = Math.min(Math.ceil((most - taken.length) / this.#taps.length), allowed);
-        const got = await tap.take(share, waiting.get(tap));
+        const count = Math.min(Math.ceil((most - taken.length) / this.#taps.length), allowed);
+        const got = await tap.take(count, waiting.get(tap));
         taken.push(...got.deliveries);
         waiting.set(tap, got.waiting);
         left.set(tap.queue, allowed - got.deliveries.length);

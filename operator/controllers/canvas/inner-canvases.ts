@@ -19,7 +19,7 @@ import { sendingRunsOf } from './sending-runs.ts';
 const restFactor = 4;
 const longestRestMs = 10_000;
 /** The fraction of the operator's memory that all searches together may use. */
-const memoryShare = 1 / 16;
+const memoryFraction = 1 / 16;
 
 type Deps = Pick<ControllerDeps, 'engines' | 'objectless' | 'reflectors' | 'timers' | 'config'>;
 
@@ -150,7 +150,7 @@ export class InnerCanvases {
   #hasMemory(): boolean {
     const bytesOf = (each: InnerCanvases): number => Math.max(each.#foundBytes, each.handedOut.bytes);
     const used = [...this.#all.values()].reduce((sum, each) => sum + bytesOf(each), 0);
-    return bytesOf(this) < this.#deps.config.memoryBytes * memoryShare - used;
+    return bytesOf(this) < this.#deps.config.memoryBytes * memoryFraction - used;
   }
 }
 

@@ -2,7 +2,7 @@
 // and the clock.
 import { keyOf } from '#io/kube/object.ts';
 import { templateGroup } from '../../observed/object-groups.ts';
-import type { Share } from '../../shares/share.ts';
+import type { Partition } from '../../shares/share.ts';
 import type { ControllerSetup } from '../controller-deps.ts';
 import { onClockJump } from './clock-jumps.ts';
 import { CronWorkflowController } from './cron-workflow.ts';
@@ -26,7 +26,7 @@ export function createCronWorkflowController(deps: ScheduleDeps): ControllerSetu
     concurrency,
     wire: (running) => {
       // All Workflows of a schedule must be indexed before it is reconciled.
-      const indexWorkflows = (namespaces: Pick<Share, 'has'>): void => {
+      const indexWorkflows = (namespaces: Pick<Partition, 'has'>): void => {
         for (const object of workflows.list())
           if (namespaces.has(object.metadata.namespace)) owned.onChange({ key: keyOf(object), object });
       };

@@ -11,7 +11,7 @@ import { type Demand, sumDemand } from '#core/scaling/demand.ts';
 import { withoutEarly } from '#core/scaling/early-work.ts';
 import { comparePools } from '#core/scaling/pool-order.ts';
 import { relatedPools } from '#core/scaling/related-pools.ts';
-import { shareDemand, type StuckShare } from '#core/scaling/share-demand.ts';
+import { divideDemand, type StuckCapacity } from '#core/scaling/share-demand.ts';
 import { tasksPerSlotWithin } from '#core/scaling/task-time.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { connectionKeyOf } from '../../connections/connection-state.ts';
@@ -40,7 +40,7 @@ export interface DemandSources {
   /** The version of the key rules that a pool's workers support. Default: the current one. */
   readonly keyRulesVersionOf?: (pool: WorkerPool) => number;
   /** The fraction of a queue's messages that is due, for queues in which some wait for a later eta. */
-  readonly workShares?: ReadonlyMap<string, number> | undefined;
+  readonly dueFractions?: ReadonlyMap<string, number> | undefined;
 }
 
 /** Converts a pool's spec to the autoscaler's input. `taskMs` is the mean duration of its tasks, if known. */
@@ -121,7 +121,7 @@ export function isShutOut(serving: ServingPool, queue: string, { reading, keyRul
 
 /** The pools that share work with this one, in order of preference, and the demand of each. */
 function divide(own: ServingPool, pools: readonly ServingPool[], sources: DemandSources) {
-  const { reading, poolKeyOf, stuckOf, taskMsOf, workShares = new Map<string, number>() } = sources;
+  const { reading, poolKeyOf, stuckOf, taskMsOf, dueFractions = new Map<string, number>() } = sources;
   const connection = connectionKeyOf(own.queues.ref);
   const onConnection = pools.filter(({ queues }) => connectionKeyOf(queues.ref) === connection);
   const rivals = [...relatedPools(own.queues.queueNames, onConnection)].sort((one, other) =>
@@ -134,15 +134,15 @@ function divide(own: ServingPool, pools: readonly ServingPool[], sources: Demand
       key: keyOf(pool),
       queues: queues.queueNames.filter((queue) => !isShutOut({ pool, queues }, queue, sources)),
       capacity: mostPodsOf(pool) * tasksPerPod,
-      stuck: stuckShareOf(pool, stuckOf(keyOf(pool)), tasksPerPod),
+      stuck: stuckCapacityOf(pool, stuckOf(keyOf(pool)), tasksPerPod),
     };
   });
   const leastPerSlot = (queue: string): number => {
     const serving = rivals.filter(({ queues }) => queues.queueNames.includes(queue));
     return Math.min(...serving.map(({ pool }) => tasksPerSlotOf(pool, taskMsOf(pool))));
   };
-  const loads = withoutEarly(loadsOf(queueNames, { reading, poolKeyOf, tasksPerSlotOf: leastPerSlot }), workShares);
-  return { shares, loads, demands: shareDemand(shares, loads) };
+  const loads = withoutEarly(loadsOf(queueNames, { reading, poolKeyOf, tasksPerSlotOf: leastPerSlot }), dueFractions);
+  return { shares, loads, demands: divideDemand(shares, loads) };
 }
 
 function orderOf({ pool }: ServingPool): Parameters<typeof comparePools>[0] {
@@ -165,7 +165,7 @@ function mostPodsOf({ spec }: WorkerPool): number {
   return spec.autoscaling?.maxReplicas ?? spec.replicas ?? 1;
 }
 
-function stuckShareOf(pool: WorkerPool, pods: StuckPods | undefined, tasksPerPod: number): StuckShare | undefined {
+function stuckCapacityOf(pool: WorkerPool, pods: StuckPods | undefined, tasksPerPod: number): StuckCapacity | undefined {
   if (pool.spec.paused === true) return { running: 0, asked: 0 };
   if (pods === undefined) return undefined;
   return { running: pods.running * tasksPerPod, asked: Math.max(1, pods.asked) * tasksPerPod };

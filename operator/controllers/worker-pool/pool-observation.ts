@@ -76,7 +76,7 @@ type Deps = Pick<ControllerDeps, 'reflectors' | 'connections' | 'depths' | 'stuc
   readonly taskTimes: Pick<TaskTimes, 'meanOf'>;
   readonly lastTasks: Pick<LastTasks, 'atMsOf'>;
   /** The fraction of each queue's messages that is due, as `UnsortedQueues` estimates it. */
-  readonly workShares?: ReadonlyMap<string, number>;
+  readonly dueFractions?: ReadonlyMap<string, number>;
 };
 
 /** Collects everything that a decision about the pool needs. */
@@ -142,10 +142,10 @@ function observeWork(
   return { connection, ...defined({ ...seen, demand: isWanted ? atLeastOne(demand) : demand }) };
 }
 
-function sourcesOf(reading: DepthReading, { reflectors, workShares, taskTimes, stuckPools }: Deps): DemandSources {
+function sourcesOf(reading: DepthReading, { reflectors, dueFractions, taskTimes, stuckPools }: Deps): DemandSources {
   return {
     reading,
-    workShares,
+    dueFractions,
     poolKeyOf: (podUid) => reflectors.pods.group(podUidGroup(podUid)).map(poolKeyOf)[0],
     taskMsOf: (other) => taskTimes.meanOf(other),
     keyRulesVersionOf: (other) => keyRulesVersionOf(other, reflectors.pods.group(keyOf(other)), reading.leases),

@@ -1,7 +1,7 @@
 // Keeps a WorkerPool from scaling up for messages that only wait for a later eta. It samples the etas in queues whose
 // messages no worker has moved to the schedule yet, and estimates the fraction that is due.
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { workShareOf } from '#core/scaling/early-work.ts';
+import { dueFractionOf } from '#core/scaling/early-work.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import { inFlightOf, type DepthReading } from '../../depths/depth-reading.ts';
 import { keyedQueues } from '../../depths/keyed-queues.ts';
@@ -35,7 +35,7 @@ export class UnsortedQueues {
   }
 
   /** The fraction of messages that is due, for each queue of the pool in which it is less than 1. */
-  async workSharesOf(pool: WorkerPool): Promise<ReadonlyMap<string, number>> {
+  async dueFractionsOf(pool: WorkerPool): Promise<ReadonlyMap<string, number>> {
     const { reflectors, connections, depths } = this.#deps;
     const queues = queuesOfPool(pool, (name) => reflectors.taskQueues.get(`${pool.metadata.namespace}/${name}`));
     if (!queues.ok || pool.spec.autoscaling === undefined || pool.spec.paused === true) return new Map();
@@ -45,10 +45,10 @@ export class UnsortedQueues {
     const filled = this.#findCandidates(state.connection, reading, queueNames);
     // This few messages need at most one pod, whatever their etas.
     if (filled.reduce((sum, queue) => sum + countOf(reading, queue), 0) <= pool.spec.concurrency) return new Map();
-    const shares = await Promise.all(
-      filled.map(async (queue) => [queue, await this.#shareOf(state.connection, reading, queue)] as const),
+    const fractions = await Promise.all(
+      filled.map(async (queue) => [queue, await this.#dueFractionOf(state.connection, reading, queue)] as const),
     );
-    return new Map(shares.filter(([, share]) => share < 1));
+    return new Map(fractions.filter(([, fraction]) => fraction < 1));
   }
 
   /** Returns the queues that may be sampled, and drops the samples of the others. */
@@ -66,10 +66,10 @@ export class UnsortedQueues {
     return found;
   }
 
-  async #shareOf(connection: OpenConnection, reading: DepthReading, queue: string): Promise<number> {
+  async #dueFractionOf(connection: OpenConnection, reading: DepthReading, queue: string): Promise<number> {
     const { reflectors, nowMs } = this.#deps;
     const etas = await this.#sample(connection, queue, countOf(reading, queue));
-    if (etas.length > 0) return workShareOf(etas, nowMs());
+    if (etas.length > 0) return dueFractionOf(etas, nowMs());
     // The queue is empty by now. A worker that took the messages and has started none is moving them to the schedule.
     this.#samples.get(connection)?.delete(queue);
     return hasWorker(reflectors, connection.ref, queue, reading.leases) ? 0 : 1;
@@ -85,7 +85,7 @@ export class UnsortedQueues {
     const known = samples.get(queue);
     if (known !== undefined) {
       const etas = await known.etas;
-      if (count <= known.count || workShareOf(etas, this.#deps.nowMs()) === 1) return etas;
+      if (count <= known.count || dueFractionOf(etas, this.#deps.nowMs()) === 1) return etas;
     }
     const etas = this.#ask(connection, queue);
     samples.set(queue, { count, etas });

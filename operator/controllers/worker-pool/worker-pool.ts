@@ -75,10 +75,10 @@ export class WorkerPoolController implements Controller {
       this.#forget(key);
       return undefined;
     }
-    const workShares = await this.#unsorted.workSharesOf(pool);
+    const dueFractions = await this.#unsorted.dueFractionsOf(pool);
     const nowMs = this.#deps.nowMs();
     const state = this.#stateOf(pool);
-    const pass = await this.#scale(pool, state, nowMs, workShares);
+    const pass = await this.#scale(pool, state, nowMs, dueFractions);
     // The namespace is being deleted, so nobody will read the status.
     if (pass.problem?.reason === 'Deleting') return undefined;
     const decisions = buildDecisions(state.decisions ?? pool.status, pass, nowMs);
@@ -98,7 +98,7 @@ export class WorkerPoolController implements Controller {
     return earliest([
       later?.requeueAfterMs,
       ...waitsOf(pass, nowMs),
-      workShares.size > 0 ? unsortedMs : undefined,
+      dueFractions.size > 0 ? unsortedMs : undefined,
       untilMs(fitness.recheckAtMs, nowMs),
       untilMs(annotateAtMs, nowMs),
       untilMs(state.refresh.waitsUntilMs(nowMs), nowMs),
@@ -111,9 +111,9 @@ export class WorkerPoolController implements Controller {
     pool: WorkerPool,
     state: PoolState,
     nowMs: number,
-    workShares: ReadonlyMap<string, number>,
+    dueFractions: ReadonlyMap<string, number>,
   ): Promise<PoolPass> {
-    const observed = observePool(pool, await state.applier.find(keyOf(pool)), { ...this.#deps, workShares });
+    const observed = observePool(pool, await state.applier.find(keyOf(pool)), { ...this.#deps, dueFractions });
     const pods = state.futureTimes.correct(observed.pods, nowMs);
     const seen = { ...observed, pods: state.online.judge({ ...observed, pods }, nowMs) };
     const taskMs = this.#deps.taskTimes.meanOf(pool);

@@ -12,7 +12,7 @@ export class SharedInbox {
     this.#most = most;
   }
 
-  get share(): number {
+  get limitPerEngine(): number {
     return this.#most / Math.max(1, this.#activeEngines);
   }
 
@@ -46,7 +46,7 @@ export class InboxBudget {
   }
 
   get #bound(): number {
-    return Math.min(this.#most, this.#shared.share);
+    return Math.min(this.#most, this.#shared.limitPerEngine);
   }
 
   take(length: number): void {

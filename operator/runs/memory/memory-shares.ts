@@ -8,7 +8,7 @@ import type { MemoryBounds } from './runs-memory.ts';
  * while it is received and recorded, and up to eight times while a message with it is built and published (measured
  * with lists of 1 to 96 MiB). These fractions leave a fifth of the memory for everything else.
  */
-export function memoryShares(memoryBytes: number): MemoryBounds {
+export function memoryLimitsFor(memoryBytes: number): MemoryBounds {
   const part = memoryBytes / 16;
   return {
     held: { run: part / 2, namespace: part, all: part * 1.5 },

@@ -15,7 +15,7 @@ export function valuesAboveOf(
 ): number | undefined {
   if (route?.valuesAbove === undefined || tasksReadHere(plan).has(index)) return undefined;
   const final = (plan.sent ?? plan.caller) === undefined ? undefined : finalTasks(plan);
-  const share =
+  const bytesPerFinalTask =
     final?.steps.has(index) === true ? Math.floor(payloadLimits.listBytes / final.count) - ', []'.length : 0;
-  return Math.min(Math.max(route.valuesAbove, share), payloadLimits.resultBytes);
+  return Math.min(Math.max(route.valuesAbove, bytesPerFinalTask), payloadLimits.resultBytes);
 }

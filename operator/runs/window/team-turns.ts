@@ -38,7 +38,7 @@ export class FairScheduler {
    * Divides permits among the next teams and runs in round-robin order, and marks them as served. `mayHave` restricts
    * which runs are eligible (default: all).
    */
-  share(permits: number, mayHave = (_part: Part): boolean => true): readonly (readonly [bid: Bid, share: number])[] {
+  distribute(permits: number, mayHave = (_part: Part): boolean => true): readonly (readonly [bid: Bid, share: number])[] {
     const wantedBy = ({ wanted, allotted, part }: Bid): number => (mayHave(part) ? wanted - allotted : 0);
     const most = Math.max(permits, MOST_COMPARED);
     const teams = this.#teams.first(most).map((team) => ({ team, bids: this.#bids.get(team)?.first(most) ?? [] }));
@@ -51,13 +51,13 @@ export class FairScheduler {
       const ofTeam = ofTeams[at] ?? 0;
       if (ofTeam === 0) return [];
       this.#teams.serve(team);
-      const shares = shareFairly(
+      const permitCounts = shareFairly(
         ofTeam,
         bids.map((bid) => ({ held: heldBy(bid.part), wanted: wantedBy(bid) })),
       );
       const served = bids.flatMap((bid, index) => {
-        const share = shares[index] ?? 0;
-        return share === 0 ? [] : [[bid, share] as const];
+        const permitCount = permitCounts[index] ?? 0;
+        return permitCount === 0 ? [] : [[bid, permitCount] as const];
       });
       for (const [bid] of served) this.serve(bid);
       return served;

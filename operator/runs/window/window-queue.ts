@@ -163,7 +163,7 @@ export class WindowQueue {
     for (const scheduler of open) {
       const permits = capacity();
       if (permits <= 0) break;
-      for (const [bid, share] of scheduler.share(permits)) dealt.push(this.#reserve(bid, share, nowMs));
+      for (const [bid, permitCount] of scheduler.distribute(permits)) dealt.push(this.#reserve(bid, permitCount, nowMs));
     }
     // Narrow runs need not wait until a wide one frees capacity. While nobody takes messages, as when all workers have
     // long tasks, only a fixed number may exceed the limit, however many runs there are.
@@ -173,7 +173,7 @@ export class WindowQueue {
     const mayGoAhead = (part: Part): boolean =>
       this.#ahead.allowanceFor(part.inFlight === 0, this.#usable(slots), nowMs) > 0 &&
       this.#isBehind(part, { slots, nowMs });
-    for (const [bid, share] of urgent?.share(places, mayGoAhead) ?? []) dealt.push(this.#reserve(bid, share, nowMs));
+    for (const [bid, permitCount] of urgent?.distribute(places, mayGoAhead) ?? []) dealt.push(this.#reserve(bid, permitCount, nowMs));
     return dealt;
   }
 
@@ -197,19 +197,19 @@ export class WindowQueue {
    */
   #allocateKeyed(open: readonly FairScheduler[], keyedFacts: KeyedQueueLoad, now: Now): readonly Bid[] {
     const [dealt, facts]: [Bid[], WindowFacts] = [[], this.#facts(now)];
-    const share = (capacity: number, mayHave?: (part: Part) => boolean): void => {
+    const distribute = (capacity: number, mayHave?: (part: Part) => boolean): void => {
       for (const scheduler of open) {
         if (capacity <= this.#allotted) return;
-        for (const [bid, permits] of scheduler.share(capacity - this.#allotted, mayHave))
+        for (const [bid, permits] of scheduler.distribute(capacity - this.#allotted, mayHave))
           dealt.push(this.#reserve(bid, permits, now.nowMs));
       }
     };
     const known = { ...keyedFacts, unsorted: keyedFacts.unsorted + this.#grantedSince + this.#grantedBefore };
     // A wide run without keys gains nothing from round-robin by key, and would block all other tasks without a key.
-    share(keyedPublishCapacityOf(facts, keyedFacts.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known));
+    distribute(keyedPublishCapacityOf(facts, keyedFacts.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known));
     const usual = (now.slots ?? 0) + allowedUnclaimed(facts);
     const hasLittle = (part: Part): boolean => heldBy(part) < usual;
-    share(Math.max(publishCapacityOf(facts), keyedPublishCapacityOf(facts, known)), hasLittle);
+    distribute(Math.max(publishCapacityOf(facts), keyedPublishCapacityOf(facts, known)), hasLittle);
     return dealt;
   }
 
@@ -249,8 +249,8 @@ export class WindowQueue {
     part.team.busyRuns += Number(after > 0) - Number(before > 0);
   }
 
-  #reserve(bid: Bid, share: number, nowMs: number): Bid {
-    this.#keep(bid, bid.allotted + share, nowMs);
+  #reserve(bid: Bid, permitCount: number, nowMs: number): Bid {
+    this.#keep(bid, bid.allotted + permitCount, nowMs);
     if (bid.allotted === bid.wanted) this.#schedulerOf(bid.priority).leave(bid);
     return bid;
   }

@@ -6,7 +6,7 @@ import { decodeFailure } from '#core/workflow/state/failure.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
-import { memoryShares, payloadsWithin } from '#operator/runs/memory/memory-shares.ts';
+import { memoryLimitsFor, payloadsWithin } from '#operator/runs/memory/memory-shares.ts';
 import { RunsMemory } from '#operator/runs/memory/runs-memory.ts';
 import { RunWorld } from '../../scenarios/run-world.ts';
 import { redisClient } from '../../support/run-stores.ts';
@@ -18,7 +18,7 @@ import { redisClient } from '../../support/run-stores.ts';
  */
 const [url = '', tasks = '0', memoryBytes = '0'] = process.argv.slice(2);
 const client = redisClient(url);
-const shares = memoryShares(Number(memoryBytes));
+const shares = memoryLimitsFor(Number(memoryBytes));
 // With the condition nobody knows that the list is needed, so the map does not stop early.
 const spec = { chain: [{ map: { task: 'big', range: Number(tasks) } }, { task: 'count', when: 'true' }] };
 const world = new RunWorld();

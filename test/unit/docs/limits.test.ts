@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { limits } from '#core/base/limits.ts';
-import { memoryShares } from '#operator/runs/memory/memory-shares.ts';
+import { memoryLimitsFor } from '#operator/runs/memory/memory-shares.ts';
 
 const page = readFileSync(new URL('../../../docs/look-up/limits.md', import.meta.url), 'utf8');
 
@@ -62,7 +62,7 @@ describe('the page of limits says what the code holds', () => {
   });
 
   test("of the operator's memory, in shares and at 1 GiB", () => {
-    const { held, seen, work } = memoryShares(1024 ** 3);
+    const { held, seen, work } = memoryLimitsFor(1024 ** 3);
     const shares = page.slice(page.indexOf('## The operator'));
     for (const [share, size] of [
       ['1/32', mib(held.run)],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutEarly, workShareOf } from '#core/scaling/early-work.ts';
+import { withoutEarly, dueFractionOf } from '#core/scaling/early-work.ts';
 
 const nowMs = Date.parse('2030-01-01T12:00:00Z');
 
@@ -11,7 +11,7 @@ test.each([
   ['soonZ', 1, 'unreadable'],
   ['', 1, 'no eta'],
 ])('the eta %j counts as %d work: %s', (eta, share) => {
-  expect(workShareOf([eta], nowMs)).toBe(share);
+  expect(dueFractionOf([eta], nowMs)).toBe(share);
 });
 
 test.each([

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { shareDemand } from '#core/scaling/share-demand.ts';
+import { divideDemand } from '#core/scaling/share-demand.ts';
 
 function aPool(key: string, capacity: number, ...queues: string[]) {
   return { key, capacity, queues };
@@ -10,34 +10,34 @@ function aLoad(waiting: number, held = 0, inFlight: Record<string, number> = {})
 
 describe('the work of queues', () => {
   test('goes to the only pool whole, however much it is', () => {
-    const shares = shareDemand([aPool('a', 5, 'q')], new Map([['q', aLoad(100, 20)]]));
+    const shares = divideDemand([aPool('a', 5, 'q')], new Map([['q', aLoad(100, 20)]]));
     expect(shares.get('a')).toEqual({ waiting: 100, held: 20, inFlight: 0 });
   });
 
   test('goes to the first pool up to its capacity and then to the next', () => {
     const pools = [aPool('a', 5, 'q'), aPool('b', 5, 'q')];
-    const shares = shareDemand(pools, new Map([['q', aLoad(4, 9)]]));
+    const shares = divideDemand(pools, new Map([['q', aLoad(4, 9)]]));
     expect(shares.get('a')).toEqual({ waiting: 4, held: 1, inFlight: 0 });
     expect(shares.get('b')).toEqual({ waiting: 0, held: 8, inFlight: 0 });
   });
 
   test('that a pool has taken is its own and uses its capacity', () => {
     const pools = [aPool('a', 5, 'q'), aPool('b', 5, 'q')];
-    const shares = shareDemand(pools, new Map([['q', aLoad(3, 0, { a: 4, b: 1 })]]));
+    const shares = divideDemand(pools, new Map([['q', aLoad(3, 0, { a: 4, b: 1 })]]));
     expect(shares.get('a')).toEqual({ waiting: 1, held: 0, inFlight: 4 });
     expect(shares.get('b')).toEqual({ waiting: 2, held: 0, inFlight: 1 });
   });
 
   test('that unknown workers have counts once', () => {
     const pools = [aPool('a', 5, 'q'), aPool('b', 5, 'q')];
-    const shares = shareDemand(pools, new Map([['q', aLoad(0, 0, { '': 3 })]]));
+    const shares = divideDemand(pools, new Map([['q', aLoad(0, 0, { '': 3 })]]));
     expect(shares.get('a')?.inFlight).toBe(0);
     expect(shares.get('b')?.inFlight).toBe(3);
   });
 
   test('adds up over the queues of a pool', () => {
     const pools = [aPool('a', 5, 'q', 'r'), aPool('b', 100, 'r')];
-    const shares = shareDemand(
+    const shares = divideDemand(
       pools,
       new Map([
         ['q', aLoad(3)],
@@ -50,28 +50,28 @@ describe('the work of queues', () => {
 
   test('is unknown to a pool one of whose queues is unknown, and known to the others', () => {
     const pools = [aPool('a', 5, 'q', 'r'), aPool('b', 5, 'q')];
-    const shares = shareDemand(pools, new Map([['q', aLoad(3)]]));
+    const shares = divideDemand(pools, new Map([['q', aLoad(3)]]));
     expect(shares.get('a')).toBeUndefined();
     expect(shares.get('b')?.waiting).toBe(3);
   });
 
   test('goes past a pool whose pods cannot run, which holds on to those it asked for', () => {
     const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 0, asked: 4 } };
-    const shares = shareDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(5, 1)]]));
+    const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(5, 1)]]));
     expect(shares.get('b')).toEqual({ waiting: 5, held: 1, inFlight: 0 });
     expect(shares.get('a')).toEqual({ waiting: 4, held: 0, inFlight: 0 });
   });
 
   test('leaves to such a pool what its running pods can do', () => {
     const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 2, asked: 2 } };
-    const shares = shareDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(5, 0, { a: 1 })]]));
+    const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(5, 0, { a: 1 })]]));
     expect(shares.get('a')).toEqual({ waiting: 1, held: 0, inFlight: 1 });
     expect(shares.get('b')).toEqual({ waiting: 4, held: 0, inFlight: 0 });
   });
 
   test('that is too much for all goes to the last pool that can run pods, though a stuck one comes after it', () => {
     const stuck = { ...aPool('b', 10, 'q'), stuck: { running: 1, asked: 1 } };
-    const shares = shareDemand([aPool('a', 3, 'q'), stuck], new Map([['q', aLoad(9)]]));
+    const shares = divideDemand([aPool('a', 3, 'q'), stuck], new Map([['q', aLoad(9)]]));
     expect(shares.get('a')?.waiting).toBe(8);
     expect(shares.get('b')?.waiting).toBe(1);
   });
@@ -82,13 +82,13 @@ describe('the work of queues', () => {
       { ...aPool('a', 3, 'q'), stuck },
       { ...aPool('b', 3, 'q'), stuck },
     ];
-    const shares = shareDemand(pools, new Map([['q', aLoad(9)]]));
+    const shares = divideDemand(pools, new Map([['q', aLoad(9)]]));
     expect([shares.get('a')?.waiting, shares.get('b')?.waiting]).toEqual([1, 9]);
   });
 
   test('asks for nothing where there is none, of a stuck pool either', () => {
     const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 0, asked: 4 } };
-    const shares = shareDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(0)]]));
+    const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(0)]]));
     expect(shares.get('a')).toEqual({ waiting: 0, held: 0, inFlight: 0 });
   });
 });

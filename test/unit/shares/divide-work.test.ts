@@ -4,10 +4,10 @@ import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { errorOfAnswer, KubeError } from '#io/kube/kube-error.ts';
 import { readLease, patchLease } from '#io/kube/lease-object.ts';
 import { Lease } from '#io/kube/lease.ts';
-import { sharesAnnotation } from '#io/kube/shared-lease.ts';
+import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
 import { divideWork } from '#operator/shares/divide-work.ts';
-import { shareTimes } from '#operator/shares/hold-share.ts';
-import { OwnShare, type Copy } from '#operator/shares/own-share.ts';
+import { partitionTimes } from '#operator/shares/hold-share.ts';
+import { LocalPartition, type Copy } from '#operator/shares/own-share.ts';
 import { FakeApiServer } from '../../../tools/simulation/servers/fake-api-server.ts';
 import { HandClock, settle } from '../../support/hand-clock.ts';
 
@@ -44,7 +44,7 @@ function openCluster(namespaces: readonly string[], busyNamespaces: readonly str
     return { call } as unknown as KubeClient;
   };
   const start = async (pod: string) => {
-    const [share, stopping] = [new OwnShare([copy], timers), new AbortController()];
+    const [share, stopping] = [new LocalPartition([copy], timers), new AbortController()];
     const state = { terms: 0, isCut: false };
     const lead = (term: AbortSignal): Promise<void> => {
       state.terms += 1;
@@ -65,7 +65,7 @@ function openCluster(namespaces: readonly string[], busyNamespaces: readonly str
   return { clock, timers, seen, start, tell, place: { client: clientOf(() => false), name } };
 }
 
-const spreadMs = shareTimes.spreadAfterMs + 3_000;
+const spreadMs = partitionTimes.spreadAfterMs + 3_000;
 
 test('a new namespace has its operator at once, and ends no term', async () => {
   const { start, tell } = openCluster(['a']);
@@ -143,7 +143,7 @@ test('an operator that does not divide waits for the living, also in the pod of 
 test('an operator goes on after somebody has removed the shares from the Lease', async () => {
   const { clock, start, place } = openCluster(['a']);
   const only = await start('x');
-  await patchLease(place, { metadata: { annotations: { [sharesAnnotation]: null } } });
+  await patchLease(place, { metadata: { annotations: { [partitionsAnnotation]: null } } });
   await clock.turn(8_000);
   expect([only.has(), only.state.terms]).toEqual(['a', 2]);
 });
@@ -153,8 +153,8 @@ test('an empty namespace leaves the Lease after its connections are closed, and 
   const only = await start('x');
   seen.connected.add('c');
   for (const namespace of ['b', 'c']) await tell(namespace, 'previous');
-  await clock.turn(shareTimes.forgetAfterMs + 3_000);
-  expect((await readLease(place))?.metadata.annotations?.[sharesAnnotation]).toMatch(/^x_shared_\d+: a c\n$/);
+  await clock.turn(partitionTimes.forgetAfterMs + 3_000);
+  expect((await readLease(place))?.metadata.annotations?.[partitionsAnnotation]).toMatch(/^x_shared_\d+: a c\n$/);
   expect([only.has(), only.state.terms]).toEqual(['a c', 1]);
 });
 

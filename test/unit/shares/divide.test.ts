@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { joinedGroups, placed, spread, withoutOperators, type Demand } from '#core/shares/divide.ts';
-import { parseShares, sharesText } from '#core/shares/shares-text.ts';
-import { handedOver, type Shares } from '#core/shares/shares.ts';
+import { parsePartitions, encodePartitions } from '#core/shares/shares-text.ts';
+import { handedOver, type Partitions } from '#core/shares/shares.ts';
 
-const sharesOf = (text: string): Shares => parseShares(text.replaceAll('; ', '\n'));
-const textOf = (shares: Shares): string => sharesText(shares).trimEnd().replaceAll('\n', '; ');
+const sharesOf = (text: string): Partitions => parsePartitions(text.replaceAll('; ', '\n'));
+const textOf = (shares: Partitions): string => encodePartitions(shares).trimEnd().replaceAll('\n', '; ');
 
 function demandOf({ used = 'a b c d e f', groups = [] as string[][], busy = [] as string[] }): Demand {
   return { inUse: new Set(used.split(' ')), groupOf: joinedGroups(groups), busy };

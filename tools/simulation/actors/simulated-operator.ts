@@ -10,7 +10,7 @@ import { runTerm, type TermFacts } from '#operator/leadership-term.ts';
 import { workflowGroups } from '#operator/observed/object-groups.ts';
 import { type Reflectors, openReflectors } from '#operator/observed/reflectors.ts';
 import type { Copy } from '#operator/shares/own-share.ts';
-import { allNamespaces, type Share } from '#operator/shares/share.ts';
+import { allNamespaces, type Partition } from '#operator/shares/share.ts';
 import { Actor } from '../kernel/actor.ts';
 import { linkedKubeClient } from '../servers/linked-kube-client.ts';
 import type { Gate, GateParts } from '../shares/operator-gate.ts';
@@ -41,7 +41,7 @@ export class SimulatedOperator {
   readonly #ports: SimulatedPorts;
   readonly #events: EventRecorder;
   #copies: { readonly reflectors: Reflectors; readonly synced: Promise<unknown> } | undefined;
-  #working: Share | undefined;
+  #working: Partition | undefined;
   #gate: Promise<void> | undefined;
   readonly #stopping = new AbortController();
   /** Ends the term that it was told to begin. */
@@ -159,7 +159,7 @@ export class SimulatedOperator {
     this.#ports.opener.broke();
   }
 
-  #runTerm(term: AbortSignal, share: Share, ending?: () => void): Promise<void> {
+  #runTerm(term: AbortSignal, share: Partition, ending?: () => void): Promise<void> {
     const { timeline, log, namespace, showResults } = this.#around;
     if (share.has(namespace)) timeline.tell(this.actor.name, () => `leads in ${namespace}`);
     const onTerm = (facts: TermFacts | undefined): void => {

@@ -5,8 +5,8 @@ import { Lease } from '#io/kube/lease.ts';
 import type { ObjectName } from '#io/kube/object.ts';
 import { leaseTimes, runLeaderGate } from '#operator/control/leader-gate.ts';
 import { divideWork } from '#operator/shares/divide-work.ts';
-import { OwnShare, type Copy } from '#operator/shares/own-share.ts';
-import { allNamespaces, type Share } from '#operator/shares/share.ts';
+import { LocalPartition, type Copy } from '#operator/shares/own-share.ts';
+import { allNamespaces, type Partition } from '#operator/shares/share.ts';
 import { ObjectCopy } from '../actors/object-copy.ts';
 import type { Division } from './division.ts';
 
@@ -21,7 +21,7 @@ export interface GateParts {
   readonly connected: () => ReadonlySet<string>;
   /** Planted bugs stand between the gate and a plain Lease. */
   readonly planted: (lease: Lease) => Lease;
-  readonly lead: (term: AbortSignal, isCertain: () => boolean, share: Share) => Promise<void>;
+  readonly lead: (term: AbortSignal, isCertain: () => boolean, share: Partition) => Promise<void>;
 }
 
 /** Runs the product's leader election until the signal aborts. */
@@ -39,7 +39,7 @@ export function dividingGate(name: ObjectName, unique: string, { neighbours, bus
   return ({ client, log, timers, nowMs, pod, copies, connected, lead }, signal) => {
     const ofNeighbours = new ObjectCopy(() => []);
     for (const namespace of neighbours) ofNeighbours.put({ metadata: { namespace, name: 'queue' } });
-    const share = new OwnShare([...copies, ofNeighbours], timers);
+    const share = new LocalPartition([...copies, ofNeighbours], timers);
     const config = { sharedConnections: [], busyNamespaces: busy };
     const options = { lease: { client, name, pod, unique, nowMs }, share, config, log, timers, connected };
     return divideWork({ ...options, lead: (term, is) => lead(term, is, share) }, signal);

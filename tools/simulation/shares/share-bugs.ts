@@ -1,6 +1,6 @@
-import { handedOver, noShares } from '#core/shares/shares.ts';
+import { handedOver, noPartitions } from '#core/shares/shares.ts';
 import { SharedLease } from '#io/kube/shared-lease.ts';
-import { shareTimes } from '#operator/shares/hold-share.ts';
+import { partitionTimes } from '#operator/shares/hold-share.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 
 /** Bugs in how operators divide the namespaces. */
@@ -31,16 +31,16 @@ function takingAtOnce(): () => void {
 }
 
 function neverSpreading(): () => void {
-  const usual = { ...shareTimes };
-  Object.assign(shareTimes, { spreadAfterMs: Infinity });
-  return () => Object.assign(shareTimes, usual);
+  const usual = { ...partitionTimes };
+  Object.assign(partitionTimes, { spreadAfterMs: Infinity });
+  return () => Object.assign(partitionTimes, usual);
 }
 
 function freeing(): () => void {
   const release = Reflect.get(SharedLease.prototype, 'release');
   SharedLease.prototype.release = async function () {
     await this.refresh();
-    await this.change(noShares);
+    await this.change(noPartitions);
   };
   return () => (SharedLease.prototype.release = release);
 }
