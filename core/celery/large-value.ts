@@ -51,19 +51,19 @@ export interface Slice {
 }
 
 /** The value of a task with `cache` has its own folder, which may outlive its run and be read by other runs. */
-export const cacheFolderStart = 'cache-';
+export const cacheFolderPrefix = 'cache-';
 
 export function cacheFolderOf(uid: string, step: number, member: number): string {
-  return `${cacheFolderStart}${uid}-${step}-${member}`;
+  return `${cacheFolderPrefix}${uid}-${step}-${member}`;
 }
 
 export function isCacheFolder(folder: string): boolean {
-  return folder.startsWith(cacheFolderStart);
+  return folder.startsWith(cacheFolderPrefix);
 }
 
 /** The UID of the run whose tasks write to a folder. */
 export function runOfFolder(folder: string): string {
-  return isCacheFolder(folder) ? folder.slice(cacheFolderStart.length).replace(/-\d+-\d+$/, '') : folder;
+  return isCacheFolder(folder) ? folder.slice(cacheFolderPrefix.length).replace(/-\d+-\d+$/, '') : folder;
 }
 
 /** The folder in the URL of a reference. */

@@ -22,27 +22,27 @@ const mostHeaderNames = 64;
  * `Sayable`: collapse only the groups that a `map` in a spec can express exactly. `All`: every group whose members have
  * the same shape.
  */
-export type Folding = 'Sayable' | 'All';
+export type CollapseMode = 'Sayable' | 'All';
 
 /** Replaces the wide groups in an element with maps. */
-export function folded(element: Element, folding: Folding, hasInput = false): Element {
-  const fold = (members: readonly Element[], { maxFailures }: FailureBound): MapElement | undefined => {
+export function collapseWideGroups(element: Element, mode: CollapseMode, hasInput = false): Element {
+  const collapse = (members: readonly Element[], { maxFailures }: FailureBound): MapElement | undefined => {
     const map = mapOf(members);
-    return map !== undefined && (folding === 'All' || isSayable(map, hasInput))
+    return map !== undefined && (mode === 'All' || isSayable(map, hasInput))
       ? { ...map, ...defined({ maxFailures }) }
       : undefined;
   };
   const { link, linkError, name, dependsOn } = element;
   const common = { link, linkError, ...defined({ name, dependsOn }) };
   if (element.kind === 'Chain')
-    return { ...element, members: element.members.map((each, at) => folded(each, folding, hasInput || at > 0)) };
+    return { ...element, members: element.members.map((each, at) => collapseWideGroups(each, mode, hasInput || at > 0)) };
   if (element.kind !== 'Group' && element.kind !== 'Chord') return element;
   const members = (element.kind === 'Group' ? element.members : element.header).map((each) =>
-    folded(each, folding, hasInput || each.dependsOn !== undefined),
+    collapseWideGroups(each, mode, hasInput || each.dependsOn !== undefined),
   );
-  const map = fold(members, element);
+  const map = collapse(members, element);
   if (element.kind === 'Group') return map === undefined ? { ...element, members } : { ...map, ...common };
-  const body = folded(element.body, folding, true);
+  const body = collapseWideGroups(element.body, mode, true);
   if (map === undefined) return { ...element, header: members, body };
   return { kind: 'Chain', members: [map, ...stepsOf(body)], ...bare, ...common };
 }

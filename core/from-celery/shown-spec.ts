@@ -106,7 +106,7 @@ function shownMoment(ms: number): string {
 
 function shownMap(map: MapElement, show: ShowValue): MapSpec {
   const { each, over, unpack, chunk } = map;
-  if (over.from === 'Range') return shownFolded(each, over.stop, show);
+  if (over.from === 'Range') return collapsedGroupToSpec(each, over.stop, show);
   // Only `each` can say that a task ignores its item.
   const what = each.kind === 'Task' && each.immutable ? { each: shownElement(each, show) } : shownEach(each, show);
   if (over.from === 'Input') return what;
@@ -115,7 +115,7 @@ function shownMap(map: MapElement, show: ShowValue): MapSpec {
   return { ...what, over: items, ...(unpack ? { unpack } : {}), ...defined({ chunk }) };
 }
 
-function shownFolded(each: Element, count: number, show: ShowValue): MapSpec {
+function collapsedGroupToSpec(each: Element, count: number, show: ShowValue): MapSpec {
   const head = headOf(each);
   if (show === undefined || head === undefined) return { ...shownEach(each, show), range: count };
   return shownCalls({ each, head, count }, show);

@@ -10,7 +10,7 @@ import { tasksIn } from '#core/canvas/inner-elements.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
-import { folded } from './fold-members.ts';
+import { collapseWideGroups } from './fold-members.ts';
 import { stepsWithoutHidden } from './hidden-arguments.ts';
 import { TranslationWarnings } from './notes.ts';
 import { readSteps, type StepSurroundings } from './read-steps.ts';
@@ -72,7 +72,7 @@ function shownWith(steps: Steps, run: Fields, show: ShowValue, visible = stepsWi
 
 function shownAsYaml(written: Steps, run: Fields, warnings: TranslationWarnings): Shown {
   for (const each of [written.root, ...written.finally]) warnAboutYamlLosses(each, warnings);
-  const steps = { ...written, root: folded(written.root, 'Sayable') };
+  const steps = { ...written, root: collapseWideGroups(written.root, 'Sayable') };
   const show: ShowValue = (text, task) =>
     shownValue(text, (kind, clause) => warnings.add(kind, `the arguments of ${task} hold ${clause}`));
   // YAML runs exactly what it shows, so nothing can be redacted.
@@ -88,9 +88,9 @@ function shownAsYaml(written: Steps, run: Fields, warnings: TranslationWarnings)
 /** The spec has all arguments that are not hidden if they fit, and otherwise none. */
 function shownAsObject(written: Steps, run: Fields): Shown {
   const { show, isFull } = valuesThatFit();
-  const whole = shownWith({ ...written, root: folded(written.root, 'Sayable') }, run, show);
+  const whole = shownWith({ ...written, root: collapseWideGroups(written.root, 'Sayable') }, run, show);
   if (whole.ok && !isFull() && stringifyJson(whole.value.spec).length <= limits.shownSpecBytes) return whole;
-  return shownWith({ ...written, root: folded(written.root, 'All') }, run, undefined);
+  return shownWith({ ...written, root: collapseWideGroups(written.root, 'All') }, run, undefined);
 }
 
 /** Of stamps with the same name, the last one wins. */

@@ -12,11 +12,11 @@ import { nameAttempts, withAttempts } from '#core/attempts/fold/task-profile.ts'
 import { ringEntriesOf, tallyBySteps, type RingEntry } from '#core/attempts/fold/time-steps.ts';
 import { podOf, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
 import type { PodWork } from '#core/cost/book-work.ts';
-import { foldCost, type CostSurroundings, type FoldedCost } from '../cost/fold-cost.ts';
+import { aggregateCost, type CostSurroundings, type AggregatedCost } from '../cost/fold-cost.ts';
 import type { KeptAttempts } from './kept-attempts.ts';
 import { ringWrite, type Write } from './record-turns.ts';
 
-export interface FoldedNamespace {
+export interface NamespaceAggregationContext {
   readonly kept: KeptAttempts;
   readonly cluster: ClusterFacts;
   /** Decides what has become of a worker that wrote no events. Set only when such workers are to be checked. */
@@ -30,7 +30,7 @@ const dropOldEveryMs = 3_600_000;
 
 type ByName = ReadonlyMap<string, readonly EndedAttempt[]>;
 
-interface Folding {
+interface Aggregation {
   readonly kept: KeptAttempts;
   readonly nowMs: number;
   readonly maxAgeMs: number;
@@ -44,47 +44,47 @@ interface Folding {
 }
 
 /** Returns the Redis commands that apply the event batches of one namespace. It writes nothing itself. */
-export async function foldNamespace(
-  namespace: FoldedNamespace,
+export async function aggregateNamespace(
+  namespace: NamespaceAggregationContext,
   batches: readonly AttemptEventBatch[],
-  time: Pick<Folding, 'nowMs' | 'maxAgeMs'>,
-): Promise<{ readonly writes: readonly Write[]; readonly byName: ByName; readonly cost: FoldedCost | undefined }> {
+  time: Pick<Aggregation, 'nowMs' | 'maxAgeMs'>,
+): Promise<{ readonly writes: readonly Write[]; readonly byName: ByName; readonly cost: AggregatedCost | undefined }> {
   const { kept } = namespace;
-  const folding: Folding = { kept, ...time, writes: [], ended: [], late: [], tracebacks: new Map(), works: new Map() };
-  const { writes, works } = folding;
-  await followWorkers(folding, namespace, batches);
+  const aggregation: Aggregation = { kept, ...time, writes: [], ended: [], late: [], tracebacks: new Map(), works: new Map() };
+  const { writes, works } = aggregation;
+  await followWorkers(aggregation, namespace, batches);
   writes.push(['PEXPIRE', kept.keyOf('workers'), keptLimits.ageMs]);
   const [byName, cost] = await Promise.all([
-    addEnded(folding),
-    namespace.cost && foldCost(namespace.cost, works, folding),
+    addEnded(aggregation),
+    namespace.cost && aggregateCost(namespace.cost, works, aggregation),
   ]);
   return { writes, byName, cost };
 }
 
-async function addEnded(folding: Folding): Promise<ByName> {
-  const { kept, nowMs, writes, ended, late } = folding;
+async function addEnded(aggregation: Aggregation): Promise<ByName> {
+  const { kept, nowMs, writes, ended, late } = aggregation;
   if (ended.length + late.length === 0) return new Map();
   const seenAtMs = await kept.names();
   // Pruning comes first, so that the later writes of this pass override it.
-  if (Math.max(...seenAtMs.values()) < stepStart(nowMs, dropOldEveryMs)) await dropOld(folding);
+  if (Math.max(...seenAtMs.values()) < stepStart(nowMs, dropOldEveryMs)) await dropOld(aggregation);
   const { byName, dropped } = nameAttempts(ended, seenAtMs, nowMs);
   for (const name of dropped) {
     writes.push(['ZREM', kept.keyOf('names'), name]);
     writes.push(['HDEL', kept.keyOf('profiles'), name], ['HDEL', kept.keyOf('failures'), name]);
   }
-  await Promise.all([addToProfiles(folding, byName), addToFailures(folding, byName), addToSteps(folding, byName)]);
-  addToRings(folding);
+  await Promise.all([addToProfiles(aggregation, byName), addToFailures(aggregation, byName), addToSteps(aggregation, byName)]);
+  addToRings(aggregation);
   for (const part of ['names', 'profiles', 'failures', 'sizes', ...rings] as const)
-    writes.push(['PEXPIRE', kept.keyOf(part), Math.min(folding.maxAgeMs, keptLimits.ageMs)]);
+    writes.push(['PEXPIRE', kept.keyOf(part), Math.min(aggregation.maxAgeMs, keptLimits.ageMs)]);
   return byName;
 }
 
 async function followWorkers(
-  folding: Folding,
-  { cluster, judge }: FoldedNamespace,
+  aggregation: Aggregation,
+  { cluster, judge }: NamespaceAggregationContext,
   batches: readonly AttemptEventBatch[],
 ): Promise<void> {
-  const { kept, nowMs, tracebacks, works } = folding;
+  const { kept, nowMs, tracebacks, works } = aggregation;
   const byPod = Map.groupBy(batches, ({ worker }) => podOf(worker));
   const known = await kept.read('workers', judge === undefined ? [...byPod.keys()] : undefined);
   const verdicts = new Map<string, SilenceVerdict>();
@@ -97,7 +97,7 @@ async function followWorkers(
     const verdict = byPod.has(pod) ? undefined : judge?.(worker);
     if (verdict !== undefined) verdicts.set(pod, verdict);
   }
-  await keepWorkers(folding, verdicts, known);
+  await keepWorkers(aggregation, verdicts, known);
   for (const [pod, { worker, ended }] of verdicts)
     works.set(pod, { before: known.get(pod), batches: byPod.get(pod) ?? [], running: runningOf(worker), ended });
 }
@@ -105,26 +105,26 @@ async function followWorkers(
 const runningOf = (worker: FollowedWorker | undefined) => worker?.running ?? [];
 
 async function keepWorkers(
-  folding: Folding,
+  aggregation: Aggregation,
   verdicts: ReadonlyMap<string, SilenceVerdict>,
   known: ReadonlyMap<string, FollowedWorker>,
 ): Promise<void> {
   // An unknown worker may have been removed when its attempts were declared lost.
   const doubted = [...verdicts.keys()].filter((pod) => !known.has(pod) || known.get(pod)?.hasGivenUp === true);
-  const reading = doubted.map(async (pod) => [pod, await folding.kept.givenUpIn(pod)] as const);
+  const reading = doubted.map(async (pod) => [pod, await aggregation.kept.givenUpIn(pod)] as const);
   const givenUp = new Map(await Promise.all(reading));
   for (const [pod, verdict] of verdicts) {
-    keepWorker(folding, pod, verdict, givenUp.get(pod) ?? []);
-    folding.late.push(...(verdict.explained ?? []));
+    keepWorker(aggregation, pod, verdict, givenUp.get(pod) ?? []);
+    aggregation.late.push(...(verdict.explained ?? []));
   }
 }
 
 /** `before`: the attempts of the pod that earlier passes declared lost. */
-function keepWorker(folding: Folding, pod: string, { worker, ended }: SilenceVerdict, before: readonly string[]): void {
-  const { kept, writes } = folding;
+function keepWorker(aggregation: Aggregation, pod: string, { worker, ended }: SilenceVerdict, before: readonly string[]): void {
+  const { kept, writes } = aggregation;
   const { first, late, givenUp } = sortEnds(ended, before);
-  for (const attempt of first) folding.ended.push(attempt);
-  for (const attempt of late) folding.late.push(attempt);
+  for (const attempt of first) aggregation.ended.push(attempt);
+  for (const attempt of late) aggregation.late.push(attempt);
   for (const name of givenUp) writes.push(['SADD', kept.givenUpKeyOf(pod), name]);
   if (givenUp.length > 0) writes.push(['PEXPIRE', kept.givenUpKeyOf(pod), givenUpKeptMs]);
   const next = worker && { ...worker, hasGivenUp: before.length + givenUp.length > 0 ? true : undefined };
@@ -136,21 +136,21 @@ function keepWorker(folding: Folding, pod: string, { worker, ended }: SilenceVer
  * Errors and tracebacks may quote user data, so they must expire even while other tasks succeed and renew the keys'
  * TTL.
  */
-async function dropOld(folding: Folding): Promise<void> {
-  const { kept, nowMs, writes } = folding;
-  for (const name of rings) addToRing(folding, name, undefined);
+async function dropOld(aggregation: Aggregation): Promise<void> {
+  const { kept, nowMs, writes } = aggregation;
+  for (const name of rings) addToRing(aggregation, name, undefined);
   for (const [name, before] of await kept.read('failures')) {
     const groups = recentGroups(before, nowMs);
     if (groups.length < before.length) writes.push(['HSET', kept.keyOf('failures'), name, JSON.stringify(groups)]);
   }
 }
 
-function addToRing({ kept, nowMs, maxAgeMs, writes }: Folding, name: RingName, entry: RingEntry | undefined): void {
+function addToRing({ kept, nowMs, maxAgeMs, writes }: Aggregation, name: RingName, entry: RingEntry | undefined): void {
   const ring = { key: kept.keyOf(name), sizes: kept.keyOf('sizes'), name };
   writes.push(ringWrite(ring, entry, nowMs - Math.min(maxAgeMs, keptLimits.ageMs)));
 }
 
-async function addToProfiles({ kept, nowMs, writes }: Folding, byName: ByName): Promise<void> {
+async function addToProfiles({ kept, nowMs, writes }: Aggregation, byName: ByName): Promise<void> {
   const before = await kept.read('profiles', [...byName.keys()]);
   for (const [name, attempts] of byName) {
     writes.push(['HSET', kept.keyOf('profiles'), name, JSON.stringify(withAttempts(before.get(name), attempts))]);
@@ -158,7 +158,7 @@ async function addToProfiles({ kept, nowMs, writes }: Folding, byName: ByName): 
   }
 }
 
-async function addToFailures({ kept, nowMs, writes, tracebacks }: Folding, byName: ByName): Promise<void> {
+async function addToFailures({ kept, nowMs, writes, tracebacks }: Aggregation, byName: ByName): Promise<void> {
   const failing = [...byName.keys()].filter((name) => byName.get(name)?.some(isFailure));
   const before = await kept.read('failures', failing);
   for (const name of failing) {
@@ -170,7 +170,7 @@ async function addToFailures({ kept, nowMs, writes, tracebacks }: Folding, byNam
   }
 }
 
-async function addToSteps({ kept, nowMs, maxAgeMs, writes }: Folding, byName: ByName): Promise<void> {
+async function addToSteps({ kept, nowMs, maxAgeMs, writes }: Aggregation, byName: ByName): Promise<void> {
   const adding = tallyBySteps(byName, nowMs, maxAgeMs).map(async (step) => {
     const before = await kept.tallies(step, [...step.byName.keys()]);
     const fields = [...step.byName].flatMap(([name, tally]) => [
@@ -182,11 +182,11 @@ async function addToSteps({ kept, nowMs, maxAgeMs, writes }: Folding, byName: By
   await Promise.all(adding);
 }
 
-function addToRings(folding: Folding): void {
-  const { ended: first, late, tracebacks } = folding;
+function addToRings(aggregation: Aggregation): void {
+  const { ended: first, late, tracebacks } = aggregation;
   const ended = first.concat(late);
   const add = (name: RingName, entries: readonly RingEntry[]): void => {
-    for (const entry of entries) addToRing(folding, name, entry);
+    for (const entry of entries) addToRing(aggregation, name, entry);
   };
   // A flood of deduplicated calls must not push failures out of their ring buffer.
   const isUsual = ({ state }: EndedAttempt): boolean => state === 'Succeeded' || state === 'Merged';

@@ -3,14 +3,14 @@
 import { withGaps, type RecordGap } from '#core/attempts/fold/record-gaps.ts';
 import type { EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import { decodeBatch, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
-import type { CostSurroundings, FoldedCost } from '../cost/fold-cost.ts';
-import { foldNamespace, type FoldedNamespace } from './fold-namespace.ts';
+import type { CostSurroundings, AggregatedCost } from '../cost/fold-cost.ts';
+import { aggregateNamespace, type NamespaceAggregationContext } from './fold-namespace.ts';
 import type { AttemptEventReader, EventChunk, Write } from './record-turns.ts';
 
 export interface AggregationPassContext {
   /** Returns undefined if the batch's namespace is unknown, or may not use this event list. */
   readonly namespaceOf: (batch: AttemptEventBatch) => string | undefined;
-  readonly open: (namespace: string) => Promise<FoldedNamespace>;
+  readonly open: (namespace: string) => Promise<NamespaceAggregationContext>;
   /** The namespaces in which to check workers that wrote no events. Applies only if this pass empties the list. */
   readonly swept?: readonly string[];
   /** The pods whose idle time is to be charged, by namespace. Applies only if this pass empties the list. */
@@ -27,7 +27,7 @@ export interface AggregationPassResult {
   /** The attempts that this pass counted, by namespace and task name. Empty if another reader committed them first. */
   readonly ended: ReadonlyMap<string, ReadonlyMap<string, readonly EndedAttempt[]>>;
   /** The costs that this pass charged, by namespace. Also empty if another reader was first. */
-  readonly costs: ReadonlyMap<string, FoldedCost>;
+  readonly costs: ReadonlyMap<string, AggregatedCost>;
   readonly gaps: readonly RecordGap[];
 }
 
@@ -39,7 +39,7 @@ export async function runAggregationPass(reader: AttemptEventReader, surrounding
   const batches = chunk.batches.map(decodeBatch);
   const byNamespace = Map.groupBy(batches, (batch) => batch && namespaceOf(batch));
   const notYet = hasMore || chunk.isRepeated ? { swept: [], idle: new Map() } : {};
-  const { writes, ended, costs } = await foldNamespaces(byNamespace, { ...surroundings, ...notYet });
+  const { writes, ended, costs } = await aggregateNamespaces(byNamespace, { ...surroundings, ...notYet });
   const span = spanOf(batches, nowMs);
   const gaps = gapsOf(chunk, byNamespace, span, surroundings.noticed);
   const { sinceMs, gaps: known } = chunk.progress ?? { sinceMs: span.firstMs, gaps: [] };
@@ -48,12 +48,12 @@ export async function runAggregationPass(reader: AttemptEventReader, surrounding
   return isOwn ? { hasMore, ended, costs, gaps } : { hasMore, ended: new Map(), costs: new Map(), gaps: [] };
 }
 
-async function foldNamespaces(
+async function aggregateNamespaces(
   byNamespace: ReadonlyMap<string | undefined, readonly (AttemptEventBatch | undefined)[]>,
   { open, swept = [], idle = new Map(), nowMs, maxAgeMs = Infinity }: AggregationPassContext,
 ): Promise<Pick<AggregationPassResult, 'ended' | 'costs'> & { readonly writes: readonly Write[] }> {
   const ended = new Map<string, ReadonlyMap<string, readonly EndedAttempt[]>>();
-  const costs = new Map<string, FoldedCost>();
+  const costs = new Map<string, AggregatedCost>();
   let writes: readonly Write[] = [];
   for (const name of new Set([...byNamespace.keys(), ...swept, ...idle.keys()])) {
     if (name === undefined) continue;
@@ -61,10 +61,10 @@ async function foldNamespaces(
     const own = (byNamespace.get(name) ?? []).filter((batch) => batch !== undefined);
     const judge = swept.includes(name) ? namespace.judge : undefined;
     const cost = namespace.cost && { ...namespace.cost, idle: idle.get(name) };
-    const folded = await foldNamespace({ ...namespace, judge, cost }, own, { nowMs, maxAgeMs });
-    writes = writes.concat(folded.writes);
-    ended.set(name, folded.byName);
-    if (folded.cost !== undefined) costs.set(name, folded.cost);
+    const aggregated = await aggregateNamespace({ ...namespace, judge, cost }, own, { nowMs, maxAgeMs });
+    writes = writes.concat(aggregated.writes);
+    ended.set(name, aggregated.byName);
+    if (aggregated.cost !== undefined) costs.set(name, aggregated.cost);
   }
   return { writes, ended, costs };
 }

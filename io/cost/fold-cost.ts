@@ -22,7 +22,7 @@ export interface CostSurroundings extends Omit<IdleChargeContext & WorkChargeCon
   readonly history: { readonly maxRuns: number; readonly maxAgeMs: number };
 }
 
-export interface FoldedCost {
+export interface AggregatedCost {
   readonly charges: Charges;
   /** The new totals of the runs that were charged. */
   readonly runs: ReadonlyMap<string, RunCost>;
@@ -37,11 +37,11 @@ const wordsAtOnce = 1_000;
 const leastRuns = 1_000;
 
 /** Charges the work of one pass, given by pod name. Appends to `writes`, and writes nothing itself. */
-export async function foldCost(
+export async function aggregateCost(
   around: CostSurroundings,
   works: ReadonlyMap<string, PodWork>,
   { nowMs, maxAgeMs, writes }: Omit<PassState, 'charges'>,
-): Promise<FoldedCost> {
+): Promise<AggregatedCost> {
   const charges = new Charges();
   const accounts = await chargePods({ ...around, charges, nowMs }, works);
   const key = around.kept.keyOf('pods');

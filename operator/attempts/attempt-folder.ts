@@ -5,17 +5,17 @@ import { judgeSilence, type SilenceVerdict } from '#core/attempts/fold/silent-wo
 import type { FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
 import type { RecordGap } from '#core/attempts/fold/record-gaps.ts';
 import { podOf, type AttemptEventBatch } from '#core/attempts/note-batch.ts';
-import type { FoldedNamespace } from '#io/attempts/fold-namespace.ts';
+import type { NamespaceAggregationContext } from '#io/attempts/fold-namespace.ts';
 import { runAggregationPass, type AggregationPassContext } from '#io/attempts/fold-turn.ts';
 import { KeptAttempts } from '#io/attempts/kept-attempts.ts';
 import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
-import { CostFolder, costScopesOf, type CostFolderDeps } from '../cost/cost-folder.ts';
+import { CostAggregator, costScopesOf, type CostAggregatorDeps } from '../cost/cost-folder.ts';
 import { readNamespaceUid } from '../observed/namespace-uids.ts';
 import { MuteWorkers } from './mute-workers.ts';
 import type { ObservedAttempts } from './observed-attempts.ts';
 
-export interface FolderOptions extends CostFolderDeps {
+export interface AttemptAggregatorOptions extends CostAggregatorDeps {
   readonly observed: ObservedAttempts;
   /** Creates the token of a pass. */
   readonly newToken: () => string;
@@ -30,11 +30,11 @@ type Sweep = Required<Pick<AggregationPassContext, 'swept' | 'noticed'>>;
 const sweepEveryMs = 5_000;
 
 /** Aggregates one attempt record, as long as one connection to it works. */
-export class AttemptFolder {
-  readonly #options: FolderOptions;
+export class AttemptAggregator {
+  readonly #options: AttemptAggregatorOptions;
   readonly #connection: OpenConnection;
   readonly #passes: AttemptEventReader;
-  readonly #costs: CostFolder;
+  readonly #costs: CostAggregator;
   /** The namespaces whose workers may write to this record. */
   readonly #allowed: readonly string[];
   readonly #uids = new Map<string, { readonly uid: string; readonly mark: string }>();
@@ -45,12 +45,12 @@ export class AttemptFolder {
   #sweptAtMs = 0;
   #hasWarned = false;
 
-  constructor(connection: OpenConnection, options: FolderOptions) {
+  constructor(connection: OpenConnection, options: AttemptAggregatorOptions) {
     const { namespace } = connection.ref;
     this.#options = options;
     this.#connection = connection;
     this.#passes = new AttemptEventReader(connection.results, connection.settings.resultKeyPrefix, options.newToken);
-    this.#costs = new CostFolder(options);
+    this.#costs = new CostAggregator(options);
     this.#allowed = [
       ...new Set([namespace, ...options.sharedConnections.filter((group) => group.includes(namespace)).flat()]),
     ];
@@ -70,7 +70,7 @@ export class AttemptFolder {
       const [scopes, nowMs] = [costScopesOf(users), this.#options.nowMs()];
       const idle = this.#costs.idleIn(scopes, nowMs);
       const isDue = isFirst || sweep.swept.length + sweep.noticed.length + idle.size > 0;
-      if ((isDue || (await this.#passes.hasBatches())) && (await this.#fold(users, { ...sweep, idle, nowMs })))
+      if ((isDue || (await this.#passes.hasBatches())) && (await this.#aggregate(users, { ...sweep, idle, nowMs })))
         return true;
       this.#costs.show(scopes, nowMs, async (namespace) => (await this.#keptOf(namespace, users)).costs);
       return false;
@@ -92,7 +92,7 @@ export class AttemptFolder {
     if (!wasRead) for (const namespace of this.#allowed) this.#deserted.add(namespace);
   }
 
-  async #fold(users: readonly OpenConnection[], due: Omit<AggregationPassContext, 'namespaceOf' | 'open'>): Promise<boolean> {
+  async #aggregate(users: readonly OpenConnection[], due: Omit<AggregationPassContext, 'namespaceOf' | 'open'>): Promise<boolean> {
     const { telemetry } = this.#options;
     const { hasMore, ended, costs, gaps } = await runAggregationPass(this.#passes, {
       ...due,
@@ -146,7 +146,7 @@ export class AttemptFolder {
     return found.length === 1 ? found[0] : undefined;
   }
 
-  async #open(namespace: string, users: readonly OpenConnection[]): Promise<FoldedNamespace> {
+  async #open(namespace: string, users: readonly OpenConnection[]): Promise<NamespaceAggregationContext> {
     const [{ observed }, kept] = [this.#options, await this.#keptOf(namespace, users)];
     return {
       kept,

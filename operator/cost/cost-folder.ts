@@ -4,14 +4,14 @@ import type { SeenPod } from '#core/cost/book-idle.ts';
 import { costLimits } from '#core/cost/cost-limits.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { AggregationPassResult } from '#io/attempts/fold-turn.ts';
-import type { CostSurroundings, FoldedCost } from '#io/cost/fold-cost.ts';
+import type { CostSurroundings, AggregatedCost } from '#io/cost/fold-cost.ts';
 import type { KeptCosts } from '#io/cost/kept-costs.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import { CostWriter, type CostScope, type CostWriterDeps } from './cost-writer.ts';
 import type { HeldPods } from './held-pods.ts';
 import type { PodTimes, TimedPod } from './pod-times.ts';
 
-export interface CostFolderDeps extends CostWriterDeps {
+export interface CostAggregatorDeps extends CostWriterDeps {
   readonly podTimes: PodTimes;
   readonly heldPods: HeldPods;
   readonly history: CostSurroundings['history'];
@@ -32,8 +32,8 @@ const runsKnownAfterMs = 10_000;
 const recalledRuns = 1_000;
 
 /** One instance serves one attempt record. */
-export class CostFolder {
-  readonly #deps: CostFolderDeps;
+export class CostAggregator {
+  readonly #deps: CostAggregatorDeps;
   readonly #writer: CostWriter;
   /** By namespace: when all accounts were last checked, and whether a worker has reported since. */
   readonly #rounds = new Map<string, { atMs: number; isActive: boolean }>();
@@ -42,7 +42,7 @@ export class CostFolder {
   #wasRead = false;
   #overflowedAtMs = 0;
 
-  constructor(deps: CostFolderDeps) {
+  constructor(deps: CostAggregatorDeps) {
     this.#deps = deps;
     this.#writer = new CostWriter(deps);
   }
@@ -104,13 +104,13 @@ export class CostFolder {
   onCharged({ costs, gaps }: Pick<AggregationPassResult, 'costs' | 'gaps'>, nowMs: number): void {
     const { runCosts, telemetry } = this.#deps;
     this.#overflowedAtMs = gaps.find(({ cause }) => cause === 'Overflow')?.untilMs ?? this.#overflowedAtMs;
-    for (const [namespace, folded] of costs) {
+    for (const [namespace, aggregated] of costs) {
       const { atMs = 0 } = this.#rounds.get(namespace) ?? {};
-      const isAll = folded.idle?.isAll === true;
+      const isAll = aggregated.idle?.isAll === true;
       this.#rounds.set(namespace, { atMs: isAll ? nowMs : atMs, isActive: !isAll });
-      this.#updatePods(namespace, folded, nowMs);
-      runCosts.recordCosts(namespace, folded.runs);
-      telemetry?.costCharged(namespace, folded.charges);
+      this.#updatePods(namespace, aggregated, nowMs);
+      runCosts.recordCosts(namespace, aggregated.runs);
+      telemetry?.costCharged(namespace, aggregated.charges);
     }
   }
 
@@ -127,7 +127,7 @@ export class CostFolder {
     return pods === undefined ? [] : [...(isAll ? pods.all.values() : pods.changed)];
   }
 
-  #updatePods(namespace: string, { accounts, idle }: FoldedCost, nowMs: number): void {
+  #updatePods(namespace: string, { accounts, idle }: AggregatedCost, nowMs: number): void {
     const { podTimes } = this.#deps;
     const pods = podTimes.in(namespace);
     if (pods === undefined) return;

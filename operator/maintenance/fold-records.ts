@@ -1,6 +1,6 @@
 // Background job that reads the attempt events that workers append to Redis when a task starts or ends, and aggregates
 // them into counts, failure groups and costs.
-import { AttemptFolder } from '../attempts/attempt-folder.ts';
+import { AttemptAggregator } from '../attempts/attempt-folder.ts';
 import { ObservedAttempts } from '../attempts/observed-attempts.ts';
 import { resultsLocationOf, type OpenConnection } from '../connections/connection-state.ts';
 import type { Job } from './job.ts';
@@ -15,7 +15,7 @@ const everyMs = 1_000;
  * Runs one aggregator for each Redis database and prefix. If several connections share one, the oldest connection runs
  * it.
  */
-export const foldRecords: Job = (deps) => {
+export const aggregateAttempts: Job = (deps) => {
   const observed = new ObservedAttempts(deps.reflectors, deps.depths, deps.nowMs);
   const connectionsByLocation = new Map<string, Set<OpenConnection>>();
   return {
@@ -24,12 +24,12 @@ export const foldRecords: Job = (deps) => {
       const location = resultsLocationOf(connection);
       const users = connectionsByLocation.get(location) ?? new Set();
       connectionsByLocation.set(location, users.add(connection));
-      let folder: AttemptFolder | undefined;
+      let aggregator: AttemptAggregator | undefined;
       const run = async (): Promise<void> => {
         const [oldest] = users;
         if (oldest !== connection) return;
-        folder ??= new AttemptFolder(connection, { ...deps, ...deps.config, observed, newToken: deps.ports.newToken });
-        while ((await folder.poll([...users])) && !hasEnded());
+        aggregator ??= new AttemptAggregator(connection, { ...deps, ...deps.config, observed, newToken: deps.ports.newToken });
+        while ((await aggregator.poll([...users])) && !hasEnded());
       };
       const close = (): void => {
         users.delete(connection);

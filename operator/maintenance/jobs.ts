@@ -7,7 +7,7 @@ import { deleteStaleValues } from './delete-stale-values.ts';
 import { dropOldDeadLetters } from './drop-old-dead-letters.ts';
 import { findSilentWorkers } from './find-silent-workers.ts';
 import { finishDrops } from './finish-drops.ts';
-import { foldRecords } from './fold-records.ts';
+import { aggregateAttempts } from './fold-records.ts';
 import type { Job } from './job.ts';
 import { keepDeathCauses } from './keep-death-causes.ts';
 import { keepEngine } from './keep-engine.ts';
@@ -53,7 +53,7 @@ export const jobs = {
   keepKeysAlive,
   finishDrops,
   recordTrends,
-  foldRecords,
+  foldRecords: aggregateAttempts,
   trimRecords,
   copyPastRuns,
   rememberQueues,

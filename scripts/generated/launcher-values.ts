@@ -138,7 +138,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   'Large values (core/celery/large-value.ts). Their keys stand below the prefix of the results.': {
     VALUES_ABOVE_HEADER: largeValue.valuesAboveHeader,
     VALUES_IN_HEADER: largeValue.valuesInHeader,
-    CACHE_FOLDER_START: largeValue.cacheFolderStart,
+    CACHE_FOLDER_START: largeValue.cacheFolderPrefix,
     GIVEN_VALUES_HEADER: largeValue.givenValuesHeader,
     GIVEN_VALUES_TASK: largeValue.givenValuesTask,
     GIVEN_LISTS_TASK: largeValue.givenListsTask,

@@ -1,7 +1,7 @@
 // Enforces the `maxParallel` of a map while a run is evaluated: only the first members that have not ended may be in
 // progress.
 import type { Admission } from './admission.ts';
-import { addFold, newFold, type Fold } from './element-state.ts';
+import { mergeSummary, newMemberSummary, type MemberSummary } from './element-state.ts';
 
 /** The members of a map from `first` up to, not including, `end`. */
 export interface Items {
@@ -15,16 +15,16 @@ export interface Items {
  * `Closed`, so they are not due and do not count as demand. Members start in order, so one that has started is never
  * among those.
  */
-export function admitInOrder(items: Items, permits: number, evaluateRange: (items: Items) => Fold): Fold {
+export function admitInOrder(items: Items, permits: number, evaluateRange: (items: Items) => MemberSummary): MemberSummary {
   const { end, admission } = items;
   if (admission !== 'Open' || permits >= end - items.first) return evaluateRange(items);
-  const fold = newFold();
+  const summary = newMemberSummary();
   let { first } = items;
-  while (first < end && fold.unfinished < permits) {
-    const next = Math.min(end, first + permits - fold.unfinished);
-    addFold(fold, evaluateRange({ first, end: next, admission }));
+  while (first < end && summary.unfinished < permits) {
+    const next = Math.min(end, first + permits - summary.unfinished);
+    mergeSummary(summary, evaluateRange({ first, end: next, admission }));
     first = next;
   }
-  if (first < end) addFold(fold, evaluateRange({ first, end, admission: 'Closed' }));
-  return fold;
+  if (first < end) mergeSummary(summary, evaluateRange({ first, end, admission: 'Closed' }));
+  return summary;
 }

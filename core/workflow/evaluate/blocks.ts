@@ -3,12 +3,12 @@
 import { hasInnerMaps, holderOf, type ExpandedMaps } from '../state/expanded-map.ts';
 import type { Admission } from './admission.ts';
 import type { DueTasks } from './due-tasks.ts';
-import type { ElementState, Fold } from './element-state.ts';
+import type { ElementState, MemberSummary } from './element-state.ts';
 import { Stretches } from './stretches.ts';
 
 /** The result of evaluating a block: adjacent members of one element that run in parallel. */
 export interface Block {
-  readonly fold: Fold;
+  readonly fold: MemberSummary;
   /** Absent if nothing is due. */
   readonly due?: DueTasks;
   readonly openHandlers: number;

@@ -70,7 +70,7 @@ const weights: Readonly<Record<ElementState, number>> = {
 };
 
 /** A summary of the states of the parallel members that have been evaluated so far. */
-export interface Fold {
+export interface MemberSummary {
   worst: ElementState;
   waiting: number;
   /** Members that have not ended: they wait or are active. */
@@ -80,33 +80,33 @@ export interface Fold {
   members: number;
 }
 
-export function newFold(): Fold {
+export function newMemberSummary(): MemberSummary {
   return { worst: 'Succeeded', waiting: 0, unfinished: 0, continued: 0, skipped: 0, members: 0 };
 }
 
 /** Adds `times` members that have the same state. */
-export function addToFold(fold: Fold, state: ElementState, times = 1): void {
+export function addToSummary(summary: MemberSummary, state: ElementState, times = 1): void {
   if (times === 0) return;
-  fold.members += times;
-  if (state === 'Waiting') fold.waiting += times;
-  if (!isOver(state)) fold.unfinished += times;
-  else if (state === 'Continued') fold.continued += times;
-  else if (state === 'Skipped') fold.skipped += times;
-  if (weights[state] > weights[fold.worst]) fold.worst = state;
+  summary.members += times;
+  if (state === 'Waiting') summary.waiting += times;
+  if (!isOver(state)) summary.unfinished += times;
+  else if (state === 'Continued') summary.continued += times;
+  else if (state === 'Skipped') summary.skipped += times;
+  if (weights[state] > weights[summary.worst]) summary.worst = state;
 }
 
 /** Merges the summary of further members into the first one. */
-export function addFold(fold: Fold, { worst, waiting, unfinished, continued, skipped, members }: Fold): void {
-  fold.members += members;
-  fold.waiting += waiting;
-  fold.unfinished += unfinished;
-  fold.continued += continued;
-  fold.skipped += skipped;
-  if (weights[worst] > weights[fold.worst]) fold.worst = worst;
+export function mergeSummary(summary: MemberSummary, { worst, waiting, unfinished, continued, skipped, members }: MemberSummary): void {
+  summary.members += members;
+  summary.waiting += waiting;
+  summary.unfinished += unfinished;
+  summary.continued += continued;
+  summary.skipped += skipped;
+  if (weights[worst] > weights[summary.worst]) summary.worst = worst;
 }
 
 /** Returns the combined state of parallel members, or undefined if all are done. */
-export function foldedState({ worst, waiting, members }: Fold): ElementState | undefined {
+export function combinedState({ worst, waiting, members }: MemberSummary): ElementState | undefined {
   if (worst === 'Succeeded') return undefined;
   return worst === 'Waiting' && waiting < members ? 'Active' : worst;
 }

@@ -6,15 +6,15 @@ import { stepAt, type ChainStep, type ChordStep, type GroupStep, type Plan, type
 import { admissionAfter, admissionAfterAll, admissionOfLink, emptyState, type Admission } from './admission.ts';
 import { DueTasks } from './due-tasks.ts';
 import {
-  addToFold,
+  addToSummary,
   endedState,
   failedAs,
-  foldedState,
+  combinedState,
   isDone,
   isOver,
-  newFold,
+  newMemberSummary,
   type ElementState,
-  type Fold,
+  type MemberSummary,
 } from './element-state.ts';
 import { admissionOfErrbacks } from './errback-admission.ts';
 import type { Evaluation, EvaluationContext } from './evaluation.ts';
@@ -190,16 +190,16 @@ function bodyState(body: ElementState): ElementState {
  * Visits members that depend on each other. `order` is topological, so the states of a member's dependencies are known
  * when it is visited.
  */
-function visitGraph(walk: Walk, order: readonly number[], spot: Spot, admission: Admission): Fold {
-  const fold = newFold();
+function visitGraph(walk: Walk, order: readonly number[], spot: Spot, admission: Admission): MemberSummary {
+  const summary = newMemberSummary();
   const stateOf = (parent: number): ElementState => stateAsParent(walk, parent, spot);
   for (const member of order) {
     const { dependsOn } = stepAt(walk.plan, member);
     const own =
       dependsOn === undefined || admission === 'Barred' ? admission : admissionAfterAll(dependsOn.map(stateOf));
-    addToFold(fold, visit(walk, member, spot, own === 'Open' ? admission : own));
+    addToSummary(summary, visit(walk, member, spot, own === 'Open' ? admission : own));
   }
-  return fold;
+  return summary;
 }
 
 function visitSideBySide(
@@ -208,19 +208,19 @@ function visitSideBySide(
   spot: Spot,
   admission: Admission,
 ): ElementState | undefined {
-  if (step.order !== undefined) return foldedState(visitGraph(walk, step.order, spot, admission));
+  if (step.order !== undefined) return combinedState(visitGraph(walk, step.order, spot, admission));
   const members = step.kind === 'Group' ? step.members : step.header;
   const row: Row = {
     count: members.length,
     slotOf: (member) => (members[member] ?? 0) + spot.offset,
     evaluateRange: (within, first, end) => {
-      const fold = newFold();
-      for (let at = first; at < end; at += 1) addToFold(fold, visit(within, members[at] ?? 0, spot, admission));
-      return fold;
+      const summary = newMemberSummary();
+      for (let at = first; at < end; at += 1) addToSummary(summary, visit(within, members[at] ?? 0, spot, admission));
+      return summary;
     },
   };
   const isWide = walk.blocks !== undefined && members.length > walk.blocks.members;
   const fold =
     isWide && !holdMap(walk.plan, members) ? visitRow(walk, row, admission) : row.evaluateRange(walk, 0, row.count, Infinity);
-  return foldedState(fold);
+  return combinedState(fold);
 }

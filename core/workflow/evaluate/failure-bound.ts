@@ -6,7 +6,7 @@ import { stepAt, type ChordStep, type GroupStep, type MapStep, type PlanStep } f
 import { allowedFailures, countsItems } from '#core/resources/max-failures.ts';
 import { groupingOf } from '../state/item-groups.ts';
 import { slotStateAt } from '../state/slots.ts';
-import { failedAs, isOver, type ElementState, type Fold } from './element-state.ts';
+import { failedAs, isOver, type ElementState, type MemberSummary } from './element-state.ts';
 import type { Excess } from './evaluation.ts';
 import type { Spot, Walk } from './walk.ts';
 
@@ -25,7 +25,7 @@ export function exceedsInGroup(walk: Walk, step: GroupStep | ChordStep, spot: Sp
 }
 
 /** Like `exceedsInGroup`, from the summary of a map's members. */
-export function exceedsInMap(walk: Walk, step: MapStep, spot: Spot, { continued, members }: Fold): boolean {
+export function exceedsInMap(walk: Walk, step: MapStep, spot: Spot, { continued, members }: MemberSummary): boolean {
   if (stepAt(walk.plan, step.each).isCounted !== true) return false;
   const items = continued > 0 && countsItems(step.maxFailures) ? itemsOf(walk, step, spot, continued) : undefined;
   return exceeds(walk, step, spot, { failed: continued, members, ...defined({ items }) });
@@ -88,6 +88,6 @@ export function stoppedState(walk: Walk, step: PlanStep, { offset }: Spot, state
 }
 
 /** Like `stoppedState`, from the summary of a map's members. */
-export function stoppedMapState({ givenUp }: Walk, { skipped, members }: Fold, state: ElementState): ElementState {
+export function stoppedMapState({ givenUp }: Walk, { skipped, members }: MemberSummary, state: ElementState): ElementState {
   return givenUp !== undefined && state === 'Skipped' && skipped < members ? 'Cancelled' : state;
 }

@@ -4,10 +4,10 @@ import { stepAt, type MapStep } from '#core/canvas/plan.ts';
 import { memberOffset, type ExpandedMap } from '../state/expanded-map.ts';
 import { emptyState, type Admission } from './admission.ts';
 import { admitInOrder, type Items } from './admit-in-order.ts';
-import { addToFold, foldedState, newFold, type ElementState, type Fold } from './element-state.ts';
+import { addToSummary, combinedState, newMemberSummary, type ElementState, type MemberSummary } from './element-state.ts';
 import { exceedsInMap, stoppedMapState } from './failure-bound.ts';
 import { visitRow, type Row } from './visit-row.ts';
-import { foldPlain, isPlain } from './visit-task.ts';
+import { visitPlainMembers, isPlain } from './visit-task.ts';
 import { mostChanges, type Spot, type Walk } from './walk.ts';
 
 interface MapVisit {
@@ -32,9 +32,9 @@ export function visitMap(walk: Walk, step: MapStep, { spot, admission, visit }: 
         visitItems(within, { step, expanded, spot, visit }, items),
       ),
   };
-  const fold = visitRow(walk, row, admission);
-  if (exceedsInMap(walk, step, spot, fold)) return 'Active';
-  return stoppedMapState(walk, fold, foldedState(fold) ?? emptyState(admission));
+  const summary = visitRow(walk, row, admission);
+  if (exceedsInMap(walk, step, spot, summary)) return 'Active';
+  return stoppedMapState(walk, summary, combinedState(summary) ?? emptyState(admission));
 }
 
 function visitUnexpanded(walk: Walk, step: MapStep, { offset }: Spot, admission: Admission): ElementState {
@@ -50,14 +50,14 @@ interface Begun extends Pick<MapVisit, 'spot' | 'visit'> {
   readonly expanded: ExpandedMap;
 }
 
-function visitItems(walk: Walk, { step, expanded, spot, visit }: Begun, { first, end, admission }: Items): Fold {
+function visitItems(walk: Walk, { step, expanded, spot, visit }: Begun, { first, end, admission }: Items): MemberSummary {
   const each = stepAt(walk.plan, step.each);
-  if (isPlain(each)) return foldPlain(walk, each, { base: expanded.base + first, count: end - first, admission });
-  const fold = newFold();
+  if (isPlain(each)) return visitPlainMembers(walk, each, { base: expanded.base + first, count: end - first, admission });
+  const summary = newMemberSummary();
   const stride = spot.stride * expanded.count;
   for (let nth = first; nth < end; nth += 1) {
     const own = { offset: memberOffset(step.index, expanded, nth), member: spot.member + nth * spot.stride, stride };
-    addToFold(fold, visit(walk, step.each, own, admission));
+    addToSummary(summary, visit(walk, step.each, own, admission));
   }
-  return fold;
+  return summary;
 }

@@ -4,7 +4,7 @@ import type { Plan } from '#core/canvas/plan.ts';
 import type { Admission } from './admission.ts';
 import type { Block, Blocks } from './blocks.ts';
 import { DueTasks } from './due-tasks.ts';
-import { addFold, newFold, type Fold } from './element-state.ts';
+import { mergeSummary, newMemberSummary, type MemberSummary } from './element-state.ts';
 import { mostChanges, mostFetched, type Walk } from './walk.ts';
 
 /** The members of one element that run in parallel. Their slots are in the same order as they are. */
@@ -17,15 +17,15 @@ export interface Row {
   /** Whether this is an inner map. There may be thousands of these, so even their last members form a block. */
   readonly isInner?: boolean;
   /** Evaluates the members from `first` up to, not including, `end`, with the permits that earlier ones have left. */
-  readonly evaluateRange: (walk: Walk, first: number, end: number, places: number) => Fold;
+  readonly evaluateRange: (walk: Walk, first: number, end: number, places: number) => MemberSummary;
 }
 
 /** Returns the summary of the members' states, and adds their due tasks to the walk. */
-export function visitRow(walk: Walk, row: Row, admission: Admission): Fold {
+export function visitRow(walk: Walk, row: Row, admission: Admission): MemberSummary {
   const { blocks } = walk;
   const { places = Infinity } = row;
   if (blocks === undefined) return row.evaluateRange(walk, 0, row.count, places);
-  const fold = newFold();
+  const fold = newMemberSummary();
   let first = 0;
   // A block ends at the first slot of the next member, which a group does not know for its last members.
   for (
@@ -38,9 +38,9 @@ export function visitRow(walk: Walk, row: Row, admission: Admission): Fold {
     walk.openHandlers += block.openHandlers;
     walk.stopping += block.stopping;
     walk.nextDueTicks = earlier(walk.nextDueTicks, block.nextDueTicks);
-    addFold(fold, block.fold);
+    mergeSummary(fold, block.fold);
   }
-  if (first < row.count) addFold(fold, row.evaluateRange(walk, first, row.count, places - fold.unfinished));
+  if (first < row.count) mergeSummary(fold, row.evaluateRange(walk, first, row.count, places - fold.unfinished));
   return fold;
 }
 

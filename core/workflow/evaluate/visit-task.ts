@@ -4,7 +4,7 @@ import type { PlanStep, TaskStep } from '#core/canvas/plan.ts';
 import type { Admission } from './admission.ts';
 import { countsFromDue } from './counts-from-due.ts';
 import { dueWay } from './due-way.ts';
-import { addToFold, newFold, settledState, type ElementState, type Fold } from './element-state.ts';
+import { addToSummary, newMemberSummary, settledState, type ElementState, type MemberSummary } from './element-state.ts';
 import { countedState } from './failure-bound.ts';
 import { dueTicks, readSlot, slotBytes, slotStateAt, slotStates, ticksAfter, ticksAt } from '../state/slots.ts';
 import type { ExpandedMap } from '../state/expanded-map.ts';
@@ -70,10 +70,10 @@ interface PlainMembers extends Pick<ExpandedMap, 'base' | 'count'> {
 /**
  * The fast path for members of a map that are plain tasks. Their slots are adjacent, so 100,000 take one short loop.
  */
-export function foldPlain(walk: Walk, step: TaskStep, { base, count, admission }: PlainMembers): Fold {
+export function visitPlainMembers(walk: Walk, step: TaskStep, { base, count, admission }: PlainMembers): MemberSummary {
   const { states, due } = walk;
   const { slots } = walk.state;
-  const fold = newFold();
+  const summary = newMemberSummary();
   const way = isDueAtOnce(walk, step, admission) ? (walk.alike[step.index] ?? -1) : undefined;
   let last: ElementState = 'Succeeded';
   let alike = 0;
@@ -83,14 +83,14 @@ export function foldPlain(walk: Walk, step: TaskStep, { base, count, admission }
     else state = visitTask(walk, step, at, admission);
     states[at] = state;
     if (state !== last) {
-      addToFold(fold, last, alike);
+      addToSummary(summary, last, alike);
       last = state;
       alike = 0;
     }
     alike += 1;
   }
-  addToFold(fold, last, alike);
-  return fold;
+  addToSummary(summary, last, alike);
+  return summary;
 }
 
 /** Whether every waiting member is due now, and all have the same routing class. */

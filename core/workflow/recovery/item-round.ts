@@ -10,7 +10,7 @@ import type { StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { hasEnded, slotBytes, slotStateAt } from '../state/slots.ts';
-import { draftOf, foldMaps } from './mending.ts';
+import { draftOf, unexpandMaps } from './mending.ts';
 import { newRoundSlots, nextRoundAt } from './new-round.ts';
 
 export interface AskedRound {
@@ -32,7 +32,7 @@ export function itemRound(view: RunView, known: StoredRun, { nowTicks, retried }
   renew(search, { step: 0, member: 0 });
   const draft = draftOf(plan, { ...known, slots: newRoundSlots(view) });
   for (const at of search.cleared) draft.slots.fill(0, at * slotBytes, (at + 1) * slotBytes);
-  foldMaps(plan, draft, search.folded);
+  unexpandMaps(plan, draft, search.folded);
   for (const at of draft.kept.keys()) if (!hasEnded(slotStateAt(draft.slots, at))) draft.kept.delete(at);
   const next = { rev: head.rev + 1, round: head.round + 1, roundsAt: [...head.roundsAt, nextRoundAt(head, nowTicks)] };
   return { ...known, ...draft, head: { ...head, ...next, retried, cancelled: '' }, outbox: [] };

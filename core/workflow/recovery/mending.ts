@@ -52,7 +52,7 @@ export function runMissingAgain(plan: Plan, draft: Draft, again: Again): number 
 }
 
 function reset(plan: Plan, draft: Draft, { again, folded, callLost }: MissingValues, { isSameRound }: Again): number {
-  const count = foldMaps(plan, draft, folded) + resetTasks(draft, again, isSameRound);
+  const count = unexpandMaps(plan, draft, folded) + resetTasks(draft, again, isSameRound);
   for (const at of callLost) {
     if (at * slotBytes >= draft.slots.length) continue;
     draft.slots.set(encodeSlot({ ...readSlot(draft.slots, at), state: 'Waiting', atTicks: 0 }), at * slotBytes);
@@ -77,7 +77,7 @@ function resetTasks(draft: Draft, finished: Iterable<number>, isSameRound: boole
 /**
  * Deletes the members of maps, so that they are expanded again later. Returns how many of their tasks had succeeded.
  */
-export function foldMaps(plan: Plan, draft: Draft, folded: ReadonlySet<number>): number {
+export function unexpandMaps(plan: Plan, draft: Draft, folded: ReadonlySet<number>): number {
   if (folded.size === 0) return 0;
   let count = 0;
   for (const map of mapsWithin(draft.maps, folded)) {

@@ -85,11 +85,11 @@ function askElement(search: Search, step: PlanStep, { member, at }: { member: nu
   hasCondition(search, step, member);
   if (step.kind !== 'Map' || search.state.maps.has(at)) return;
   if (takesInput(step)) hasList(search, step, member);
-  askFolded(search, step, member);
+  checkUnexpandedMapInputs(search, step, member);
 }
 
 /** Checks what an unexpanded map will need. Nothing in it has ended, but it may reference steps outside. */
-function askFolded(search: Search, { each, width }: MapStep, member: number): void {
+function checkUnexpandedMapInputs(search: Search, { each, width }: MapStep, member: number): void {
   for (const step of search.plan.steps.slice(each, each + width)) {
     const named = [...namedBy(step), ...(step.kind === 'Task' ? fedBy(step) : [])];
     for (const other of [...named, ...(step.when?.steps.values() ?? [])]) {

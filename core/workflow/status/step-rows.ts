@@ -4,7 +4,7 @@ import { limits } from '#core/base/limits.ts';
 import { stepAt, type MapStep, type PlanStep, type TaskStep } from '#core/canvas/plan.ts';
 import type { StepStatus } from '#core/resources/workflow-status.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { addToFold, foldedState, isOver, newFold, type ElementState } from '../evaluate/element-state.ts';
+import { addToSummary, combinedState, isOver, newMemberSummary, type ElementState } from '../evaluate/element-state.ts';
 import { shownIdOf, type RunIdentity } from '../publish/message.ts';
 import type { Report, Reports } from '../decide/observation.ts';
 import { begunMapsOf } from '../state/begun-map.ts';
@@ -104,9 +104,9 @@ function mapRow(view: RunView, map: MapStep): StepStatus {
 export function stateOfAll(view: RunView, step: PlanStep): ElementState {
   const { plan, state, evaluation } = view;
   if (step.map === -1) return evaluation.states[step.index] ?? 'Waiting';
-  const fold = newFold();
-  forEachSlotOf(plan, state.maps, step, (_step, _member, at) => addToFold(fold, evaluation.states[at] ?? 'Waiting'));
-  if (fold.members > 0) return foldedState(fold) ?? 'Succeeded';
+  const summary = newMemberSummary();
+  forEachSlotOf(plan, state.maps, step, (_step, _member, at) => addToSummary(summary, evaluation.states[at] ?? 'Waiting'));
+  if (summary.members > 0) return combinedState(summary) ?? 'Succeeded';
   return isOver(stateOfAll(view, stepAt(plan, step.map))) ? 'Skipped' : 'Waiting';
 }
 

@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { asProblem, type Problem } from '../connection/problem.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { Fold } from '../parts/fold.tsx';
+import { Collapsible } from '../parts/fold.tsx';
 import type { Action } from './action.ts';
 
 interface ActionButtonsProps {
@@ -124,9 +124,9 @@ function InTerminal({ command }: { readonly command: string }) {
   const title = 'The same in a terminal';
   if (command.length <= SHOWN_CHARACTERS) return <CopyCommand command={command} label={title} />;
   return (
-    <Fold title={title} isOpen={false}>
+    <Collapsible title={title} isOpen={false}>
       <CopyCommand command={command} />
-    </Fold>
+    </Collapsible>
   );
 }
 

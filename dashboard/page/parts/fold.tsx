@@ -4,7 +4,7 @@ import { useState, type ReactNode } from 'react';
  * A collapsible section. Its content is mounted when it is first opened, so nothing is fetched for a section that stays
  * closed.
  */
-export function Fold({
+export function Collapsible({
   title,
   isOpen,
   children,

@@ -1,7 +1,7 @@
 // Renders the traceback of a failed task. The frames of the user's code come first, and the full traceback is collapsed
 // below them.
 import { addressOf } from '../address/routes.ts';
-import { Fold } from '../parts/fold.tsx';
+import { Collapsible } from '../parts/fold.tsx';
 import { ownFramesOf } from '../text/own-frames.ts';
 
 interface TracebackProps {
@@ -35,9 +35,9 @@ export function TracebackText({ text }: { readonly text: string }) {
     <>
       <pre tabIndex={0}>{own.text}</pre>
       {own.hidden === 0 ? null : (
-        <Fold title={`With ${more} of libraries`} isOpen={false}>
+        <Collapsible title={`With ${more} of libraries`} isOpen={false}>
           <pre tabIndex={0}>{text}</pre>
-        </Fold>
+        </Collapsible>
       )}
     </>
   );

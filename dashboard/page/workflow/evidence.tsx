@@ -6,7 +6,7 @@ import type { Problem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { Fold } from '../parts/fold.tsx';
+import { Collapsible } from '../parts/fold.tsx';
 import { TracebackText } from '../tasks/traceback.tsx';
 import { isToCome, outcomeTitle, whatViewSees } from '../text/evidence-words.ts';
 import { resultCommand } from '../text/task-commands.ts';
@@ -29,12 +29,12 @@ export function Evidence({ taskId, isOpen = false, hasTraceback = false, ...atte
   const { namespace, state, worker = '' } = attempt;
   return (
     <div className="evidence">
-      <Fold title={outcomeTitle(stored, state, hasTraceback)} isOpen={isOpen && !hasTraceback}>
+      <Collapsible title={outcomeTitle(stored, state, hasTraceback)} isOpen={isOpen && !hasTraceback}>
         <Outcome namespace={namespace} taskId={taskId} state={state} isWhole={hasTraceback} onRead={setStored} />
-      </Fold>
-      <Fold title="Log" isOpen={isOpen}>
+      </Collapsible>
+      <Collapsible title="Log" isOpen={isOpen}>
         <LogPanel key={`${worker} ${taskId}`} {...attempt} taskId={taskId} />
-      </Fold>
+      </Collapsible>
     </div>
   );
 }

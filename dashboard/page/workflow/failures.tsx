@@ -1,6 +1,6 @@
 // The section of a run's page that lists its failed tasks, each with its error, traceback and log.
 import type { StepFailure, StepStatus } from '#core/resources/workflow-status.ts';
-import { Fold } from '../parts/fold.tsx';
+import { Collapsible } from '../parts/fold.tsx';
 import { StateMark } from '../parts/state-mark.tsx';
 import { Evidence } from './evidence.tsx';
 import { itemText } from './item-text.ts';
@@ -38,9 +38,9 @@ export function Failures({ namespace, failures, count, steps = [], isBrief = fal
       {only === undefined ? (
         <div className="failure-lines">
           {cards.map((card) => (
-            <Fold key={failureKey(card.failure)} title={<FailureHeadline {...card.failure} />} isOpen={false}>
+            <Collapsible key={failureKey(card.failure)} title={<FailureHeadline {...card.failure} />} isOpen={false}>
               <Failure {...card} />
-            </Fold>
+            </Collapsible>
           ))}
         </div>
       ) : (

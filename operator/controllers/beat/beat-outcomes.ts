@@ -16,7 +16,7 @@ import { searchRing } from '#io/attempts/find-attempts.ts';
 import type { KeptAttempts } from '#io/attempts/kept-attempts.ts';
 
 /** Maximum normal delay between the end of an attempt and its appearance in the aggregated attempt data. */
-const foldedWithinMs = 30_000;
+const maxAggregationDelayMs = 30_000;
 
 /**
  * The outcomes of the tasks of one beat. It reads attempt data that is stored anyway, and only for runs whose outcome
@@ -59,7 +59,7 @@ export class BeatOutcomes {
     if (runs.length === 0) return [];
     const ids = new Set(runs.map(({ id }) => id));
     const fromMs = runs.reduce((least, run) => Math.min(least, this.#searchedUntilMs.get(run) ?? run.sentAtMs), nowMs);
-    const times = { sinceMs: fromMs - foldedWithinMs, untilMs: Infinity };
+    const times = { sinceMs: fromMs - maxAggregationDelayMs, untilMs: Infinity };
     const found = await searchRing(kept, 'others', { ...times, most: Infinity, isWanted: ({ id }) => ids.has(id) });
     for (const run of runs) this.#searchedUntilMs.set(run, nowMs);
     return found;

@@ -22,17 +22,17 @@ export interface GoneValues {
 
 /** Finds the failures that a missing cached value caused, and the hits that must run again. */
 export function goneValuesIn({ view, identity }: CachingRun, seen: readonly Observation[]): GoneValues {
-  const folders = [...new Set(seen.flatMap((each) => goneFolderOf(each) ?? []))];
+  const folders = [...new Set(seen.flatMap((each) => missingFolderOf(each) ?? []))];
   if (folders.length === 0) return { folders, runAgain: new Set(), seen };
   const hits = hitsIn(view, folders);
   // A hit with another run's value may already be running again, because an earlier task failed on that value.
   const ofHits = new Set([...hits.values(), ...folders.filter((folder) => runOfFolder(folder) !== identity.uid)]);
   const asLost = (each: Observation): Observation =>
-    each.seen === 'Failed' && ofHits.has(goneFolderOf(each) ?? '') ? { ...each, seen: 'Lost' } : each;
+    each.seen === 'Failed' && ofHits.has(missingFolderOf(each) ?? '') ? { ...each, seen: 'Lost' } : each;
   return { folders, runAgain: new Set(hits.keys()), seen: seen.map(asLost) };
 }
 
-function goneFolderOf(seen: Observation): string | undefined {
+function missingFolderOf(seen: Observation): string | undefined {
   if (seen.seen !== 'Failed') return undefined;
   const { type, message } = readError(seen.failure.exc);
   const isGone = type === 'ValueUnavailable' && (message.includes(goneValue) || message.includes('was changed there'));

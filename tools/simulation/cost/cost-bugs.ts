@@ -1,5 +1,5 @@
 import { AttemptEventReader } from '#io/attempts/record-turns.ts';
-import { CostFolder } from '#operator/cost/cost-folder.ts';
+import { CostAggregator } from '#operator/cost/cost-folder.ts';
 import { CostWriter } from '#operator/cost/cost-writer.ts';
 import { AttemptEventBatcher } from '#worker/runtime/note-batches.ts';
 import type { FaultKind } from '../kernel/faults.ts';
@@ -26,9 +26,9 @@ export const costBugs: Readonly<Record<string, PlantedBug>> = {
 };
 
 function bookedAgain(): () => void {
-  const begun = new WeakSet<CostFolder>();
-  return replaced(CostFolder.prototype, 'surroundingsOf', (real) => {
-    return function (this: CostFolder, namespace, kept, isBusy) {
+  const begun = new WeakSet<CostAggregator>();
+  return replaced(CostAggregator.prototype, 'surroundingsOf', (real) => {
+    return function (this: CostAggregator, namespace, kept, isBusy) {
       const accounts = kept.accounts.bind(kept);
       kept.accounts = async (pods) => {
         const all = [...(await accounts(pods))];

@@ -1,7 +1,7 @@
 import type { Log } from '#core/base/log.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import { AttemptFolder } from '#operator/attempts/attempt-folder.ts';
+import { AttemptAggregator } from '#operator/attempts/attempt-folder.ts';
 import { ObservedAttempts } from '#operator/attempts/observed-attempts.ts';
 import type { OpenConnection } from '#operator/connections/connection-state.ts';
 import { openCosts } from '#operator/cost/open-costs.ts';
@@ -87,7 +87,7 @@ export class CostOperator {
     const costs = openCosts({ ...deps, depths, objectless, nowMs }, term);
     const results = redis.client(linkToRedis(this.#around, this.actor, this.#options.witness));
     const connection = { ref, results, settings: { resultKeyPrefix: '' } } as OpenConnection;
-    const folder = new AttemptFolder(connection, {
+    const folder = new AttemptAggregator(connection, {
       ...{ ...deps, ...costs, term, sharedConnections: [], history: { maxRuns: 100, maxAgeMs: 3_600_000 } },
       observed: new ObservedAttempts(deps.reflectors, depths, nowMs),
       nowMs,
