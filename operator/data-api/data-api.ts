@@ -13,15 +13,15 @@ import type { DataApiConfig } from './config.ts';
 import { Backlogs } from './contents/backlogs.ts';
 import { CanvasRuns } from './contents/canvas-runs.ts';
 import { DeadLetters } from './contents/dead-letters.ts';
-import type { HistoryDoor } from './contents/history-places.ts';
+import type { HistoryDeps } from './contents/history-places.ts';
 import { KeyBacklogs } from './contents/key-backlogs.ts';
 import { ListedWorkflows } from './contents/listed-workflows.ts';
-import { ObjectlessDoor } from './contents/objectless-door.ts';
+import { CanvasRunGateway } from './contents/objectless-door.ts';
 import { PastWorkflows } from './contents/past-workflows.ts';
-import { QueueDoor } from './contents/queue-door.ts';
+import { QueueGateway } from './contents/queue-door.ts';
 import { RecentlyGone } from './contents/recently-gone.ts';
 import { withRecordedStarts } from './contents/recorded-starts.ts';
-import { RunDoor } from './contents/run-door.ts';
+import { RunGateway } from './contents/run-door.ts';
 import type { ServedResource } from './contents/served-resource.ts';
 import { TaskResults } from './contents/task-results.ts';
 import { trendResources } from './contents/trends.ts';
@@ -54,7 +54,7 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
     { client, allowedHosts, mayShare: mayShareIn(sharedConnections), log },
     () => false,
   );
-  const door = new QueueDoor({ client, connections, watchNamespaces, sharedConnections, log });
+  const door = new QueueGateway({ client, connections, watchNamespaces, sharedConnections, log });
   const postgres = config.historyUrl === undefined ? undefined : new PostgresHistory(config.historyUrl, config);
   const served = servedResources({ client, door, postgres });
   const stopping = new AbortController();
@@ -81,13 +81,13 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
   };
 }
 
-function servedResources(history: HistoryDoor & { readonly door: QueueDoor }): readonly ServedResource[] {
+function servedResources(history: HistoryDeps & { readonly door: QueueGateway }): readonly ServedResource[] {
   const { client, door } = history;
-  const objectless = new ObjectlessDoor(client, door);
+  const objectless = new CanvasRunGateway(client, door);
   const workflows = new WorkflowNames(client, objectless);
   const contents = { door, workflows, gone: new RecentlyGone() };
   const tasks = [new DeadLetters(contents), new QueuedTasks(client, contents), new TaskResults(contents)];
-  const runs = new RunDoor(door, history, objectless);
+  const runs = new RunGateway(door, history, objectless);
   const withStarts = withRecordedStarts.bind(undefined, client);
   const ofRuns = [
     new WorkflowTasks({ door, runs, workflows: new ListedWorkflows(client, objectless), withStarts }),

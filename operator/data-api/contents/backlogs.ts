@@ -17,7 +17,7 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { ParkedCount } from '#io/brokers/queue-contents.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { strayQueues } from '../waiting/stray-queues.ts';
-import type { OpenQueue, QueueDoor } from './queue-door.ts';
+import type { OpenQueue, QueueGateway } from './queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /**
@@ -35,23 +35,23 @@ export class Backlogs implements ServedResource<Backlog> {
   readonly verbs = ['get', 'list', 'delete', 'deletecollection'] as const;
   readonly schema = toOpenApiSchema(backlogSchema);
   readonly columns = backlogColumns;
-  readonly #door: QueueDoor;
+  readonly #gateway: QueueGateway;
 
-  constructor(door: QueueDoor) {
-    this.#door = door;
+  constructor(gateway: QueueGateway) {
+    this.#gateway = gateway;
   }
 
   async list({ namespace, labels, fields }: Selection): Promise<Page<Backlog>> {
     const [items, warnings]: [Backlog[], string[]] = [[], []];
     if (labels.some(({ key, operator }) => key === strayLabel && ['Exists', 'In'].includes(operator))) {
-      const strays = await strayQueues(this.#door, await this.#door.list(namespace), warnings);
+      const strays = await strayQueues(this.#gateway, await this.#gateway.list(namespace), warnings);
       const isWanted = ({ metadata: { name, namespace: home, labels: own } }: Backlog): boolean =>
         isSelected(own, labels) && isSelected({ 'metadata.name': name, 'metadata.namespace': home }, fields);
       const all = strays.map((each) => showStrayBacklog(each.namespace, each.name, each.stray));
       return { items: all.filter(isWanted), warnings };
     }
-    const wanted = await selectedQueues(this.#door, { namespace, labels, fields });
-    await this.#door.visit(wanted, warnings, async (queue, taskQueue) => {
+    const wanted = await selectedQueues(this.#gateway, { namespace, labels, fields });
+    await this.#gateway.visit(wanted, warnings, async (queue, taskQueue) => {
       items.push(await countBacklog(taskQueue, queue));
       return false;
     });
@@ -59,35 +59,35 @@ export class Backlogs implements ServedResource<Backlog> {
   }
 
   async get(ref: ObjectRef): Promise<Backlog | undefined> {
-    const taskQueue = await this.#door.find(ref.namespace, ref.name);
+    const taskQueue = await this.#gateway.find(ref.namespace, ref.name);
     if (taskQueue === undefined) return undefined;
-    const queue = await openOrFail(this.#door, taskQueue);
+    const queue = await openOrFail(this.#gateway, taskQueue);
     const keys = await countKeys(taskQueue, queue, { withNames: false });
     return { ...(await countBacklog(taskQueue, queue)), ...(await countNames(queue)), ...keys };
   }
 
   async remove(ref: ObjectRef): Promise<boolean> {
-    const taskQueue = await this.#door.find(ref.namespace, ref.name);
+    const taskQueue = await this.#gateway.find(ref.namespace, ref.name);
     if (taskQueue === undefined) return false;
-    const { contents } = await openOrFail(this.#door, taskQueue);
+    const { contents } = await openOrFail(this.#gateway, taskQueue);
     await contents.waiting.purge();
     return true;
   }
 }
 
 export async function selectedQueues(
-  door: QueueDoor,
+  gateway: QueueGateway,
   { namespace, labels, fields }: Pick<Selection, 'namespace' | 'labels' | 'fields'>,
 ): Promise<readonly TaskQueue[]> {
-  return (await door.list(namespace)).filter(({ metadata }) => {
+  return (await gateway.list(namespace)).filter(({ metadata }) => {
     const { name, namespace: home } = metadata;
     const isNamed = isSelected({ 'metadata.name': name, 'metadata.namespace': home }, fields);
     return isNamed && isSelected({ ...metadata.labels, queue: name }, labels);
   });
 }
 
-export async function openOrFail(door: QueueDoor, taskQueue: TaskQueue): Promise<OpenQueue> {
-  const opened = await door.open(taskQueue);
+export async function openOrFail(gateway: QueueGateway, taskQueue: TaskQueue): Promise<OpenQueue> {
+  const opened = await gateway.open(taskQueue);
   if (opened.ok) return opened.value;
   throw new ApiFailure('ServiceUnavailable', opened.error);
 }

@@ -10,7 +10,7 @@ import { resultsLocationOf } from '../../connections/connection-state.ts';
 import { cacheStoreOf } from '../../engines/cache-on-redis.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
-import type { QueueDoor } from './queue-door.ts';
+import type { QueueGateway } from './queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /** The approximate maximum page size, which also applies to requests without a limit. */
@@ -32,10 +32,10 @@ export class CacheEntries implements ServedResource<ShownEntry> {
   readonly verbs = ['get', 'list', 'delete', 'deletecollection'] as const;
   readonly schema = toOpenApiSchema(cacheEntrySchema);
   readonly columns = entryColumns;
-  readonly #door: QueueDoor;
+  readonly #gateway: QueueGateway;
 
-  constructor(door: QueueDoor) {
-    this.#door = door;
+  constructor(gateway: QueueGateway) {
+    this.#gateway = gateway;
   }
 
   /** The continue token `after` is the name of a cache plus a Redis cursor. */
@@ -81,10 +81,10 @@ export class CacheEntries implements ServedResource<ShownEntry> {
 
   /** Returns the caches of the connections that TaskQueues use. Two connections may share one cache. */
   async #locationsIn(namespace: string | undefined, warnings: string[]): Promise<readonly CacheLocation[]> {
-    const queues = await this.#door.list(namespace);
+    const queues = await this.#gateway.list(namespace);
     const connections = new Map(queues.map((each) => [`${each.metadata.namespace}/${each.spec.connection}`, each]));
     const locations = new Map<string, CacheLocation>();
-    await this.#door.visit([...connections.values()], warnings, ({ connection, namespace: home }) => {
+    await this.#gateway.visit([...connections.values()], warnings, ({ connection, namespace: home }) => {
       const location = { name: `${home}/${connection.ref.name}`, namespace: home, store: cacheStoreOf(connection) };
       locations.set(`${home} ${resultsLocationOf(connection)}`, location);
       return Promise.resolve(false);

@@ -25,7 +25,7 @@ import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { sentCanvasOf } from '../../controllers/canvas/canvas-workflow.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
-import type { ObjectlessDoor, CanvasRunLocation } from './objectless-door.ts';
+import type { CanvasRunGateway, CanvasRunLocation } from './objectless-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
@@ -55,10 +55,10 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
   readonly verbs = ['get', 'list', 'patch'] as const;
   readonly schema = toOpenApiSchema(canvasRunSchema);
   readonly columns = canvasRunColumns;
-  readonly #door: Pick<ObjectlessDoor, 'locations' | 'find'>;
+  readonly #gateway: Pick<CanvasRunGateway, 'locations' | 'find'>;
 
-  constructor(door: Pick<ObjectlessDoor, 'locations' | 'find'>) {
-    this.#door = door;
+  constructor(gateway: Pick<CanvasRunGateway, 'locations' | 'find'>) {
+    this.#gateway = gateway;
   }
 
   async list({ namespace, labels, fields, limit = MOST, after }: Selection): Promise<Page<CanvasRun>> {
@@ -73,7 +73,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     const endsAtMs = performance.now() + PAGE_MS;
     let last: Mark | undefined;
     for await (const { run, mark } of runsIn(
-      partsOf(await this.#door.locations(namespace, warnings), asked.value, limit),
+      partsOf(await this.#gateway.locations(namespace, warnings), asked.value, limit),
       from,
       warnings,
     )) {
@@ -109,7 +109,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     isWanted: CanvasRunSelection['isWanted'],
   ): Promise<Page<CanvasRun>> {
     const [items, warnings]: [CanvasRun[], string[]] = [[], []];
-    for (const place of await this.#door.locations(namespace, warnings)) {
+    for (const place of await this.#gateway.locations(namespace, warnings)) {
       try {
         const found = await place.store.read(name);
         const runs = await objectlessWithCosts(place.costs, found === undefined ? [] : [abridged(found)]);
@@ -123,8 +123,8 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
 
   /** The id under which the client sent the canvas is accepted as its name. */
   async #find({ namespace, name }: ObjectRef) {
-    const named = name.startsWith('canvas-') ? await this.#door.find({ namespace, name }) : undefined;
-    const found = named ?? (await this.#door.find({ namespace, name: workflowNameOf(name) }));
+    const named = name.startsWith('canvas-') ? await this.#gateway.find({ namespace, name }) : undefined;
+    const found = named ?? (await this.#gateway.find({ namespace, name: workflowNameOf(name) }));
     if (found === undefined) return undefined;
     const [run = found.run] = await objectlessWithCosts(found.costs, [found.run]);
     return { store: found.store, shown: shownIn(found, run) };

@@ -4,7 +4,7 @@ import { parseEntryName } from '#core/queue-contents/content-name.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { RemovableEntry } from '#io/brokers/queue-contents.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import type { OpenQueue, QueueDoor } from './queue-door.ts';
+import type { OpenQueue, QueueGateway } from './queue-door.ts';
 import type { RecentlyGone } from './recently-gone.ts';
 import type { ObjectRef } from './served-resource.ts';
 
@@ -13,7 +13,7 @@ export interface FoundEntry extends RemovableEntry {
 }
 
 export interface Finder {
-  readonly door: QueueDoor;
+  readonly door: QueueGateway;
   readonly gone: RecentlyGone;
 }
 

@@ -5,7 +5,7 @@ import type { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import { redisHistoryStore } from '#io/history/redis/redis-history.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
-import type { QueueDoor } from './queue-door.ts';
+import type { QueueGateway } from './queue-door.ts';
 
 /** A store with ended runs of a namespace. */
 export interface NamespaceHistoryStore {
@@ -15,9 +15,9 @@ export interface NamespaceHistoryStore {
   readonly store: HistoryStore;
 }
 
-export interface HistoryDoor {
+export interface HistoryDeps {
   readonly client: KubeClient;
-  readonly door: Pick<QueueDoor, 'list' | 'visit' | 'mayShow'>;
+  readonly door: Pick<QueueGateway, 'list' | 'visit' | 'mayShow'>;
   /** Set if the chart configures a PostgreSQL. */
   readonly postgres: PostgresHistory | undefined;
 }
@@ -27,7 +27,7 @@ export interface HistoryDoor {
  * work.
  */
 export async function historyLocationsOf(
-  { client, door, postgres }: HistoryDoor,
+  { client, door, postgres }: HistoryDeps,
   namespace: string | undefined,
   warnings: string[],
 ): Promise<readonly NamespaceHistoryStore[]> {

@@ -6,7 +6,7 @@ import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { keyBacklogSchema } from '#core/resources/queue-contents/backlog.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { countBacklog, countKeys, openOrFail, selectedQueues } from './backlogs.ts';
-import type { OpenQueue, QueueDoor } from './queue-door.ts';
+import type { OpenQueue, QueueGateway } from './queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /** Separate from Backlog, because keys are user data and Kubernetes grants rights by kind. */
@@ -18,16 +18,16 @@ export class KeyBacklogs implements ServedResource<KeyBacklog> {
   readonly verbs = ['get', 'list'] as const;
   readonly schema = toOpenApiSchema(keyBacklogSchema);
   readonly columns = keyBacklogColumns;
-  readonly #door: QueueDoor;
+  readonly #gateway: QueueGateway;
 
-  constructor(door: QueueDoor) {
-    this.#door = door;
+  constructor(gateway: QueueGateway) {
+    this.#gateway = gateway;
   }
 
   async list(selection: Selection): Promise<Page<KeyBacklog>> {
     const [items, warnings]: [KeyBacklog[], string[]] = [[], []];
-    const wanted = (await selectedQueues(this.#door, selection)).filter(isKeyed);
-    await this.#door.visit(wanted, warnings, async (queue, taskQueue) => {
+    const wanted = (await selectedQueues(this.#gateway, selection)).filter(isKeyed);
+    await this.#gateway.visit(wanted, warnings, async (queue, taskQueue) => {
       items.push(await count(taskQueue, queue));
       return false;
     });
@@ -35,8 +35,8 @@ export class KeyBacklogs implements ServedResource<KeyBacklog> {
   }
 
   async get({ namespace, name }: ObjectRef): Promise<KeyBacklog | undefined> {
-    const taskQueue = await this.#door.find(namespace, name);
-    return taskQueue && count(taskQueue, await openOrFail(this.#door, taskQueue));
+    const taskQueue = await this.#gateway.find(namespace, name);
+    return taskQueue && count(taskQueue, await openOrFail(this.#gateway, taskQueue));
   }
 }
 

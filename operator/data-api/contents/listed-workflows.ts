@@ -2,7 +2,7 @@
 // knows which runs to open for a list of tasks. The result is cached for two seconds.
 import type { KubeClient } from '#io/kube/client.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
-import type { ObjectlessDoor } from './objectless-door.ts';
+import type { CanvasRunGateway } from './objectless-door.ts';
 
 export interface ListedWorkflow {
   readonly name: string;
@@ -35,9 +35,9 @@ export class ListedWorkflows {
   readonly #client: KubeClient;
   readonly #known = new Map<string, { readonly atMs: number; readonly listed: Promise<Listed> }>();
 
-  readonly #objectless: Pick<ObjectlessDoor, 'askNames'>;
+  readonly #objectless: Pick<CanvasRunGateway, 'askNames'>;
 
-  constructor(client: KubeClient, objectless: Pick<ObjectlessDoor, 'askNames'>) {
+  constructor(client: KubeClient, objectless: Pick<CanvasRunGateway, 'askNames'>) {
     this.#objectless = objectless;
     this.#client = client;
   }

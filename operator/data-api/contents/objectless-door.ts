@@ -10,7 +10,7 @@ import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { AllRuns } from './all-runs.ts';
-import type { QueueDoor } from './queue-door.ts';
+import type { QueueGateway } from './queue-door.ts';
 import type { ObjectRef } from './served-resource.ts';
 
 /** The store of the CanvasRuns that came through one connection of one namespace. */
@@ -34,21 +34,21 @@ interface Home {
 const FRESH_MS = 1_000;
 
 /** Finds the stores of CanvasRuns, and single runs in them. */
-export class ObjectlessDoor {
+export class CanvasRunGateway {
   readonly #client: KubeClient;
-  readonly #door: Pick<QueueDoor, 'list' | 'visit'>;
+  readonly #gateway: Pick<QueueGateway, 'list' | 'visit'>;
   readonly #known = new Map<string | undefined, { readonly atMs: number; readonly homes: Promise<readonly Home[]> }>();
 
-  constructor(client: KubeClient, door: Pick<QueueDoor, 'list' | 'visit'>) {
+  constructor(client: KubeClient, gateway: Pick<QueueGateway, 'list' | 'visit'>) {
     this.#client = client;
-    this.#door = door;
+    this.#gateway = gateway;
   }
 
   /** Returns the stores of a namespace, or of all namespaces. Adds a warning for each connection that does not work. */
   async locations(namespace: string | undefined, warnings: string[]): Promise<readonly CanvasRunLocation[]> {
     const homes = new Map((await this.#homesIn(namespace)).map((home) => [home.queue, home]));
     const locations: CanvasRunLocation[] = [];
-    await this.#door.visit([...homes.keys()], warnings, ({ connection: { ref, results, settings, broker } }, queue) => {
+    await this.#gateway.visit([...homes.keys()], warnings, ({ connection: { ref, results, settings, broker } }, queue) => {
       const { namespaceUid = ref.namespace, queues = [] } = homes.get(queue) ?? {};
       const where = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
       const store = new AllRuns({
@@ -93,7 +93,7 @@ export class ObjectlessDoor {
   }
 
   async #readHomes(namespace: string | undefined): Promise<readonly Home[]> {
-    const all = await this.#door.list(namespace);
+    const all = await this.#gateway.list(namespace);
     const byNamespace = Map.groupBy(all, ({ metadata }) => metadata.namespace);
     const queues = all.filter(({ spec }) => spec.canvases !== undefined);
     const byConnection = new Map(queues.map((each) => [`${each.metadata.namespace}/${each.spec.connection}`, each]));

@@ -6,7 +6,7 @@ import { isSelected, type Requirement } from '#core/queue-contents/selector.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { decodeToken, encodeToken, invalidToken } from '../serving/continue-token.ts';
-import type { OpenQueue, QueueDoor } from './queue-door.ts';
+import type { OpenQueue, QueueGateway } from './queue-door.ts';
 import type { Page, Selection } from './served-resource.ts';
 
 /** How objects are built from the entries of a queue. */
@@ -26,15 +26,15 @@ interface PageCursor {
 
 /** Returns one page of dead letters. */
 export async function pageOfEntries<Item extends ApiObject>(
-  door: QueueDoor,
+  gateway: QueueGateway,
   selection: Selection,
   kind: ListedKind<Item>,
 ): Promise<Page<Item>> {
   const [items, warnings]: [Item[], string[]] = [[], []];
   const after = decodeCursor(selection.after);
-  const queues = (await door.list(selection.namespace)).filter((each) => mayHold(each, selection, after));
+  const queues = (await gateway.list(selection.namespace)).filter((each) => mayHold(each, selection, after));
   let next: string | undefined;
-  await door.visit(queues, warnings, async (queue, taskQueue) => {
+  await gateway.visit(queues, warnings, async (queue, taskQueue) => {
     const start = after?.queue === keyOf(taskQueue) ? await resume(queue, after) : 0;
     const last = await collect(items, { queue, start }, { kind, selection });
     if (last !== undefined) next = encodeToken({ queue: keyOf(taskQueue), ...last } satisfies PageCursor);

@@ -5,7 +5,7 @@ import type { PastDetails } from '#core/history/past-run.ts';
 import { namedRunOf } from '#core/queue-contents/show-past-workflow.ts';
 import { latestFirst, type PastRunKey, type StoredSummary } from '#io/history/history-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { historyLocationsOf, type HistoryDoor, type NamespaceHistoryStore } from './history-places.ts';
+import { historyLocationsOf, type HistoryDeps, type NamespaceHistoryStore } from './history-places.ts';
 import type { ObjectRef } from './served-resource.ts';
 
 /** An ended run, and the store that has it. */
@@ -34,7 +34,7 @@ interface PastRunRange {
  * each.
  */
 export async function* pastRuns(
-  history: HistoryDoor,
+  history: HistoryDeps,
   { namespace, ...range }: PastRunRange,
   warnings: string[],
 ): AsyncGenerator<PastRun> {
@@ -77,7 +77,7 @@ async function* runsOf(
 
 /** Finds the run that a name refers to: the latest run of the Workflow, or the one with the UID prefix in the name. */
 export async function findPastRun(
-  history: HistoryDoor,
+  history: HistoryDeps,
   { namespace, name }: ObjectRef,
 ): Promise<(PastRun & { readonly details: PastDetails }) | undefined> {
   const { workflow, uidStart } = namedRunOf(name);

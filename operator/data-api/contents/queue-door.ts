@@ -25,7 +25,7 @@ export interface OpenQueue {
   readonly contents: QueueContents;
 }
 
-export interface QueueDoorOptions {
+export interface QueueGatewayOptions {
   readonly client: KubeClient;
   readonly connections: ConnectionRegistry;
   /** The namespaces that are served. Empty: all. */
@@ -42,10 +42,10 @@ const OPEN_WITHIN_MS = 15_000;
 const OPEN_AHEAD = 20;
 
 /** Finds TaskQueues and opens their connections. */
-export class QueueDoor {
-  readonly #options: QueueDoorOptions;
+export class QueueGateway {
+  readonly #options: QueueGatewayOptions;
 
-  constructor(options: QueueDoorOptions) {
+  constructor(options: QueueGatewayOptions) {
     this.#options = options;
   }
 

@@ -18,10 +18,10 @@ import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { readRevision, readSlots, type ReadSlots, type RunLocation } from '#io/runs/redis/read-slots.ts';
 import { isKeptApart, outlined, plannedWorkflow } from '../../controllers/workflow/workflow-plan.ts';
-import type { HistoryDoor } from './history-places.ts';
-import type { ObjectlessDoor } from './objectless-door.ts';
+import type { HistoryDeps } from './history-places.ts';
+import type { CanvasRunGateway } from './objectless-door.ts';
 import { findPastRun } from './past-runs.ts';
-import type { QueueDoor } from './queue-door.ts';
+import type { QueueGateway } from './queue-door.ts';
 import { RunSnapshots, type RunSnapshot } from './run-snapshots.ts';
 import type { ObjectRef } from './served-resource.ts';
 
@@ -45,21 +45,21 @@ export type Freshness =
 const KNOWN_MS = 20_000;
 
 /** Opens runs, with or without a Workflow, each in its own Redis. */
-export class RunDoor {
+export class RunGateway {
   readonly #client: KubeClient;
-  readonly #door: Pick<QueueDoor, 'connect'>;
-  readonly #history: HistoryDoor;
-  readonly #objectless: Pick<ObjectlessDoor, 'find' | 'locations'>;
+  readonly #gateway: Pick<QueueGateway, 'connect'>;
+  readonly #history: HistoryDeps;
+  readonly #objectless: Pick<CanvasRunGateway, 'find' | 'locations'>;
   readonly #snapshots = new RunSnapshots();
 
   constructor(
-    door: Pick<QueueDoor, 'connect'>,
-    history: HistoryDoor,
-    objectless: Pick<ObjectlessDoor, 'find' | 'locations'>,
+    gateway: Pick<QueueGateway, 'connect'>,
+    history: HistoryDeps,
+    objectless: Pick<CanvasRunGateway, 'find' | 'locations'>,
   ) {
     this.#objectless = objectless;
     this.#client = history.client;
-    this.#door = door;
+    this.#gateway = gateway;
     this.#history = history;
   }
 
@@ -156,7 +156,7 @@ export class RunDoor {
   async #at(run: RunSnapshot): Promise<Result<OpenRun, string>> {
     const { namespace, workflow, home, identity } = run;
     if (home === undefined) return ok({ run, place: undefined });
-    const connected = await this.#door.connect({ namespace, name: home });
+    const connected = await this.#gateway.connect({ namespace, name: home });
     if (!connected.ok) return fail(`Workflow ${workflow}: ${connected.error}`);
     const { results: client, settings } = connected.value;
     return ok({ run, place: { client, prefix: settings.resultKeyPrefix, uid: identity.uid } });

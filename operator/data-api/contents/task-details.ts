@@ -11,7 +11,7 @@ import { readKept } from '#io/results/redis/kept-results.ts';
 import { readTexts } from '#io/runs/redis/read-slots.ts';
 import { routedQueueOf } from '../../observed/routed-queue.ts';
 import { FailedItems } from './failed-items.ts';
-import type { QueueDoor } from './queue-door.ts';
+import type { QueueGateway } from './queue-door.ts';
 import type { OpenRun } from './run-door.ts';
 
 /** How much of a task is shown. */
@@ -30,14 +30,14 @@ export type WithStarts = (open: OpenRun, tasks: readonly WorkflowTask[]) => Prom
 
 /** Loads the details of tasks, and builds their objects. */
 export class TaskDetails {
-  readonly #door: Pick<QueueDoor, 'list'>;
+  readonly #gateway: Pick<QueueGateway, 'list'>;
   readonly #withStarts: WithStarts | undefined;
   readonly #routes = new Map<string, Promise<RouteTable>>();
 
   /** One instance serves one request, because the routes of queues may have changed by the next. */
-  constructor({ door, withStarts }: { readonly door: Pick<QueueDoor, 'list'>; readonly withStarts?: WithStarts }) {
+  constructor({ door, withStarts }: { readonly door: Pick<QueueGateway, 'list'>; readonly withStarts?: WithStarts }) {
     this.#withStarts = withStarts;
-    this.#door = door;
+    this.#gateway = door;
   }
 
   /** Shows a page of tasks. The result store is read only for running tasks, to find their worker. */
@@ -80,7 +80,7 @@ export class TaskDetails {
   #routesIn(namespace: string): Promise<RouteTable> {
     const routes =
       this.#routes.get(namespace) ??
-      this.#door.list(namespace).then((queues) => buildRouteTable(queues.map(routedQueueOf)));
+      this.#gateway.list(namespace).then((queues) => buildRouteTable(queues.map(routedQueueOf)));
     this.#routes.set(namespace, routes);
     return routes;
   }

@@ -13,7 +13,7 @@ import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import type { QueueDoor } from './queue-door.ts';
+import type { QueueGateway } from './queue-door.ts';
 import type { ObjectRef, ServedResource } from './served-resource.ts';
 
 /** An object that has a trend, and the TaskQueue whose connection stores it. */
@@ -28,35 +28,35 @@ interface TrendKind extends Pick<ServedResource<Trend>, 'kind' | 'schema' | 'col
 }
 
 /** Returns both resources. */
-export function trendResources(client: KubeClient, door: QueueDoor): readonly ServedResource<Trend>[] {
+export function trendResources(client: KubeClient, gateway: QueueGateway): readonly ServedResource<Trend>[] {
   return [
-    trendResource(door, {
+    trendResource(gateway, {
       ...{ kind: 'QueueTrend', schema: toOpenApiSchema(queueTrendSchema), columns: trendColumns('waiting') },
       measures: queueMeasures,
       find: async ({ namespace, name }) => {
-        const taskQueue = await door.find(namespace, name);
+        const taskQueue = await gateway.find(namespace, name);
         return taskQueue && { metadata: taskQueue.metadata, taskQueue };
       },
     }),
-    trendResource(door, {
+    trendResource(gateway, {
       ...{ kind: 'PoolTrend', schema: toOpenApiSchema(poolTrendSchema), columns: trendColumns('desired') },
       measures: poolMeasures,
-      find: (ref) => findPool(client, door, ref),
+      find: (ref) => findPool(client, gateway, ref),
     }),
   ];
 }
 
-async function findPool(client: KubeClient, door: QueueDoor, ref: ObjectRef): Promise<Subject | undefined> {
-  if (!(await door.mayShow(ref.namespace))) return undefined;
+async function findPool(client: KubeClient, gateway: QueueGateway, ref: ObjectRef): Promise<Subject | undefined> {
+  if (!(await gateway.mayShow(ref.namespace))) return undefined;
   const pool = await readObject<WorkerPool>(client, resources.workerPools, ref);
   for (const name of pool?.spec.queues ?? []) {
-    const taskQueue = await door.find(ref.namespace, name);
+    const taskQueue = await gateway.find(ref.namespace, name);
     if (pool !== undefined && taskQueue !== undefined) return { metadata: pool.metadata, taskQueue };
   }
   return pool && { metadata: pool.metadata, taskQueue: undefined };
 }
 
-function trendResource(door: QueueDoor, { measures, find, ...described }: TrendKind): ServedResource<Trend> {
+function trendResource(gateway: QueueGateway, { measures, find, ...described }: TrendKind): ServedResource<Trend> {
   const { kind } = described;
   const singular = kind.toLowerCase();
   return {
@@ -67,14 +67,14 @@ function trendResource(door: QueueDoor, { measures, find, ...described }: TrendK
     list: () => Promise.resolve({ items: [], warnings: [] }),
     get: async (ref) => {
       const subject = await find(ref);
-      return subject && showTrend(subject.metadata, { kind, measures, samples: await samplesOf(door, subject) });
+      return subject && showTrend(subject.metadata, { kind, measures, samples: await samplesOf(gateway, subject) });
     },
   };
 }
 
-async function samplesOf(door: QueueDoor, { metadata, taskQueue }: Subject): Promise<ReadonlyMap<number, Sample>> {
+async function samplesOf(gateway: QueueGateway, { metadata, taskQueue }: Subject): Promise<ReadonlyMap<number, Sample>> {
   if (taskQueue === undefined) return new Map();
-  const opened = await door.open(taskQueue);
+  const opened = await gateway.open(taskQueue);
   if (!opened.ok) throw new ApiFailure('ServiceUnavailable', opened.error);
   return new TrendStore(opened.value.connection).read(metadata.uid, Math.floor(Date.now() / minuteMs));
 }

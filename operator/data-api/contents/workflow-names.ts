@@ -5,7 +5,7 @@ import { objectlessOriginOf } from '#core/resources/objectless-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
-import type { ObjectlessDoor } from './objectless-door.ts';
+import type { CanvasRunGateway } from './objectless-door.ts';
 
 /** How long the names of a namespace's Workflows are cached. */
 const FRESH_MS = 5_000;
@@ -28,9 +28,9 @@ export class WorkflowNames {
   readonly #client: KubeClient;
   readonly #known = new Map<string, Known>();
 
-  readonly #objectless: Pick<ObjectlessDoor, 'askNames'>;
+  readonly #objectless: Pick<CanvasRunGateway, 'askNames'>;
 
-  constructor(client: KubeClient, objectless: Pick<ObjectlessDoor, 'askNames'>) {
+  constructor(client: KubeClient, objectless: Pick<CanvasRunGateway, 'askNames'>) {
     this.#objectless = objectless;
     this.#client = client;
   }

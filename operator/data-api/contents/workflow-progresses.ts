@@ -11,8 +11,8 @@ import {
 import { rowsOf } from '#core/workflow/status/step-rows.ts';
 import { countTasks } from '#core/workflow/status/summary.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import type { QueueDoor } from './queue-door.ts';
-import type { RunDoor } from './run-door.ts';
+import type { QueueGateway } from './queue-door.ts';
+import type { RunGateway } from './run-door.ts';
 import type { ObjectRef, ServedResource } from './served-resource.ts';
 
 type WorkflowProgress = ApiObject<'WorkflowProgress'> & WorkflowProgressFields;
@@ -32,11 +32,11 @@ export class WorkflowProgresses implements ServedResource<WorkflowProgress> {
   readonly verbs = ['get'] as const;
   readonly schema = toOpenApiSchema(workflowProgressSchema);
   readonly columns = columns;
-  readonly #door: Pick<QueueDoor, 'mayShow'>;
-  readonly #runs: Pick<RunDoor, 'open'>;
+  readonly #gateway: Pick<QueueGateway, 'mayShow'>;
+  readonly #runs: Pick<RunGateway, 'open'>;
 
-  constructor(door: Pick<QueueDoor, 'mayShow'>, runs: Pick<RunDoor, 'open'>) {
-    this.#door = door;
+  constructor(gateway: Pick<QueueGateway, 'mayShow'>, runs: Pick<RunGateway, 'open'>) {
+    this.#gateway = gateway;
     this.#runs = runs;
   }
 
@@ -46,7 +46,7 @@ export class WorkflowProgresses implements ServedResource<WorkflowProgress> {
   }
 
   async get({ namespace, name }: ObjectRef): Promise<WorkflowProgress | undefined> {
-    const opened = (await this.#door.mayShow(namespace)) ? await this.#runs.open({ namespace, name }) : undefined;
+    const opened = (await this.#gateway.mayShow(namespace)) ? await this.#runs.open({ namespace, name }) : undefined;
     if (opened === undefined) return undefined;
     if (!opened.ok) throw new ApiFailure('ServiceUnavailable', opened.error);
     const { identity, view } = opened.value.run;

@@ -11,8 +11,8 @@ import { slotOf } from '#core/workflow/state/layout.ts';
 import type { TaskSlot } from '#core/workflow/status/step-rows.ts';
 import { ApiFailure, type FailureReason } from '../serving/api-failure.ts';
 import type { ListedWorkflows } from './listed-workflows.ts';
-import type { QueueDoor } from './queue-door.ts';
-import type { OpenRun, RunDoor } from './run-door.ts';
+import type { QueueGateway } from './queue-door.ts';
+import type { OpenRun, RunGateway } from './run-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 import { TaskDetails, type WithStarts } from './task-details.ts';
 import { taskSelectionOf, encodeTaskCursor, type AfterTask, type TaskSelection } from './task-selection.ts';
@@ -30,8 +30,8 @@ const AT_ONCE = 16;
 const behindAll: TaskCursor = { pass: 2, step: 0, member: 0 };
 
 export interface WorkflowTasksOptions {
-  readonly door: Pick<QueueDoor, 'list' | 'mayShow'>;
-  readonly runs: Pick<RunDoor, 'open'>;
+  readonly door: Pick<QueueGateway, 'list' | 'mayShow'>;
+  readonly runs: Pick<RunGateway, 'open'>;
   readonly workflows: Pick<ListedWorkflows, 'in'>;
   /** Adds start times from the recorded attempts. Default: adds nothing. */
   readonly withStarts?: WithStarts;

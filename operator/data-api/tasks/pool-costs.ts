@@ -6,7 +6,7 @@ import { poolCostColumns, showPoolCost, type PoolCost } from '#core/cost/show-po
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { poolCostSchema } from '#core/resources/queue-contents/pool-cost.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { askedIn, foundOrUnavailable, namesOf, type RecordDoor } from './record-door.ts';
+import { askedIn, foundOrUnavailable, namesOf, type AttemptGateway } from './record-door.ts';
 import type { Visited } from './visit-results.ts';
 
 const usualMs = 30 * dayMs;
@@ -25,9 +25,9 @@ export class PoolCosts implements ServedResource<PoolCost> {
   readonly verbs = ['get', 'list'] as const;
   readonly schema = toOpenApiSchema(poolCostSchema);
   readonly columns = poolCostColumns;
-  readonly #records: RecordDoor;
+  readonly #records: AttemptGateway;
 
-  constructor(records: RecordDoor) {
+  constructor(records: AttemptGateway) {
     this.#records = records;
   }
 

@@ -7,7 +7,7 @@ import { AttemptEventReader } from '#io/attempts/record-turns.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
-import type { QueueDoor } from '../contents/queue-door.ts';
+import type { QueueGateway } from '../contents/queue-door.ts';
 import type { Selection } from '../contents/served-resource.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { visitResults, type Visited } from './visit-results.ts';
@@ -21,13 +21,13 @@ export interface RecordLocation extends RecordState {
 }
 
 /** Opens the attempt stores of a namespace. */
-export class RecordDoor {
+export class AttemptGateway {
   readonly #client: KubeClient;
-  readonly #door: Pick<QueueDoor, 'list' | 'visit'>;
+  readonly #gateway: Pick<QueueGateway, 'list' | 'visit'>;
 
-  constructor(client: KubeClient, door: Pick<QueueDoor, 'list' | 'visit'>) {
+  constructor(client: KubeClient, gateway: Pick<QueueGateway, 'list' | 'visit'>) {
     this.#client = client;
-    this.#door = door;
+    this.#gateway = gateway;
   }
 
   async keptOf({ ref, results, settings }: OpenConnection): Promise<KeptAttempts> {
@@ -40,7 +40,7 @@ export class RecordDoor {
     { namespace, sinceMs }: { readonly namespace: string | undefined; readonly sinceMs?: number | undefined },
     work: (location: RecordLocation) => Promise<readonly string[] | undefined>,
   ): Promise<Visited> {
-    return visitResults(this.#door, namespace, async (connection, home, inUseSinceMs) => {
+    return visitResults(this.#gateway, namespace, async (connection, home, inUseSinceMs) => {
       const kept = await this.keptOf(connection);
       const state = await new AttemptEventReader(connection.results, connection.settings.resultKeyPrefix).peek();
       const own = await work({ ...state, namespace: home, connection: connection.ref.name, kept });

@@ -4,7 +4,7 @@ import type { KubeClient } from '#io/kube/client.ts';
 import type { ContentsOptions } from '../contents/dead-letters.ts';
 import type { ServedResource } from '../contents/served-resource.ts';
 import { PoolCosts } from './pool-costs.ts';
-import { RecordDoor } from './record-door.ts';
+import { AttemptGateway } from './record-door.ts';
 import { RunningTasks } from './running-tasks.ts';
 import { TaskAttempts } from './task-attempts.ts';
 import { TaskFailures } from './task-failures.ts';
@@ -14,7 +14,7 @@ import { TaskWorkers } from './task-workers.ts';
 
 /** All of them except the logs share one gateway to the attempt stores. */
 export function recordedTasks(client: KubeClient, contents: ContentsOptions): readonly ServedResource[] {
-  const records = new RecordDoor(client, contents.door);
+  const records = new AttemptGateway(client, contents.door);
   return [
     new PoolCosts(records),
     new RunningTasks(records, contents),

@@ -14,7 +14,7 @@ import type { Finder } from '../contents/find-entry-of.ts';
 import type { ObjectRef, Page, ServedResource } from '../contents/served-resource.ts';
 import { alone } from '../contents/shown-arguments.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { foundOrUnavailable, type RecordDoor } from './record-door.ts';
+import { foundOrUnavailable, type AttemptGateway } from './record-door.ts';
 
 type RunningTask = ApiObject<'RunningTask'> & RunningTaskFields;
 
@@ -43,10 +43,10 @@ export class RunningTasks implements ServedResource<RunningTask> {
   readonly verbs = ['get', 'delete'] as const;
   readonly schema = toOpenApiSchema(runningTaskSchema);
   readonly columns = columns;
-  readonly #records: RecordDoor;
+  readonly #records: AttemptGateway;
   readonly #finder: Finder;
 
-  constructor(records: RecordDoor, finder: Finder) {
+  constructor(records: AttemptGateway, finder: Finder) {
     [this.#records, this.#finder] = [records, finder];
   }
 

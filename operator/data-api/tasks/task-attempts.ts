@@ -18,7 +18,7 @@ import type { ContentsOptions } from '../contents/dead-letters.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
 import { invalidToken } from '../serving/continue-token.ts';
 import { searchAttempts, isAttemptWanted } from './attempts-of-place.ts';
-import { askedIn, foundOrUnavailable, type RecordDoor, type RecordLocation } from './record-door.ts';
+import { askedIn, foundOrUnavailable, type AttemptGateway, type RecordLocation } from './record-door.ts';
 
 const [usualPage, largestPage] = [500, 2_000];
 /**
@@ -44,10 +44,10 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
   readonly verbs = ['get', 'list'] as const;
   readonly schema = toOpenApiSchema(taskAttemptSchema);
   readonly columns = taskAttemptColumns;
-  readonly #records: RecordDoor;
+  readonly #records: AttemptGateway;
   readonly #contents: Pick<ContentsOptions, 'door' | 'workflows'>;
 
-  constructor(records: RecordDoor, contents: Pick<ContentsOptions, 'door' | 'workflows'>) {
+  constructor(records: AttemptGateway, contents: Pick<ContentsOptions, 'door' | 'workflows'>) {
     this.#records = records;
     this.#contents = contents;
   }

@@ -4,7 +4,7 @@ import { showFailure, taskFailureColumns, type TaskFailure } from '#core/attempt
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskFailureSchema } from '#core/resources/queue-contents/task-failure.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { askedIn, foundOrUnavailable, namesOf, type RecordDoor } from './record-door.ts';
+import { askedIn, foundOrUnavailable, namesOf, type AttemptGateway } from './record-door.ts';
 import type { Visited } from './visit-results.ts';
 
 interface Asked {
@@ -23,9 +23,9 @@ export class TaskFailures implements ServedResource<TaskFailure> {
   readonly verbs = ['get', 'list'] as const;
   readonly schema = toOpenApiSchema(taskFailureSchema);
   readonly columns = taskFailureColumns;
-  readonly #records: RecordDoor;
+  readonly #records: AttemptGateway;
 
-  constructor(records: RecordDoor) {
+  constructor(records: AttemptGateway) {
     this.#records = records;
   }
 

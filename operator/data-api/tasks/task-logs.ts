@@ -11,7 +11,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readClusterObject } from '#io/kube/verbs.ts';
 import { KeptLogs } from '#io/logs/kept-logs.ts';
-import type { QueueDoor } from '../contents/queue-door.ts';
+import type { QueueGateway } from '../contents/queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { askedIn, foundOrUnavailable } from './record-door.ts';
@@ -37,11 +37,11 @@ export class TaskLogs implements ServedResource<TaskLog> {
   readonly schema = toOpenApiSchema(taskLogSchema);
   readonly columns = taskLogColumns;
   readonly #client: KubeClient;
-  readonly #door: Pick<QueueDoor, 'list' | 'visit'>;
+  readonly #gateway: Pick<QueueGateway, 'list' | 'visit'>;
 
-  constructor(client: KubeClient, door: Pick<QueueDoor, 'list' | 'visit'>) {
+  constructor(client: KubeClient, gateway: Pick<QueueGateway, 'list' | 'visit'>) {
     this.#client = client;
-    this.#door = door;
+    this.#gateway = gateway;
   }
 
   async list(selection: Selection): Promise<Page<TaskLog>> {
@@ -68,7 +68,7 @@ export class TaskLogs implements ServedResource<TaskLog> {
     most: number,
   ): Promise<Visited & { readonly items: readonly TaskLog[] }> {
     let items: readonly TaskLog[] = [];
-    const visited = await visitResults(this.#door, namespace, async (connection, home) => {
+    const visited = await visitResults(this.#gateway, namespace, async (connection, home) => {
       const logs = await new KeptLogs(connection.results, connection.settings.resultKeyPrefix, home).read(ranges, most);
       const sinceMs = Math.max(Date.now() - logLimits.ageMs, logs.length === 0 ? 0 : await this.#createdAtMs(home));
       const own = logs.filter(({ savedAtMs }) => savedAtMs >= sinceMs).map((log) => showTaskLog(log, home));

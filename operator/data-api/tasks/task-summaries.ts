@@ -16,7 +16,7 @@ import { nameFor } from '#core/attempts/show/task-object.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskSummarySchema } from '#core/resources/queue-contents/task-summary.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { askedIn, foundOrUnavailable, namesOf, type RecordDoor, type RecordLocation } from './record-door.ts';
+import { askedIn, foundOrUnavailable, namesOf, type AttemptGateway, type RecordLocation } from './record-door.ts';
 import type { Visited } from './visit-results.ts';
 
 const usualMs = 3_600_000;
@@ -40,9 +40,9 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
   readonly verbs = ['get', 'list'] as const;
   readonly schema = toOpenApiSchema(taskSummarySchema);
   readonly columns = taskSummaryColumns;
-  readonly #records: RecordDoor;
+  readonly #records: AttemptGateway;
 
-  constructor(records: RecordDoor) {
+  constructor(records: AttemptGateway) {
     this.#records = records;
   }
 

@@ -4,7 +4,7 @@ import { showWorker, taskWorkerColumns, type TaskWorker } from '#core/attempts/s
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskWorkerSchema } from '#core/resources/queue-contents/task-worker.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { askedIn, foundOrUnavailable, namesOf, type RecordDoor } from './record-door.ts';
+import { askedIn, foundOrUnavailable, namesOf, type AttemptGateway } from './record-door.ts';
 import type { Visited } from './visit-results.ts';
 
 /** Workers can be selected by pool. */
@@ -16,9 +16,9 @@ export class TaskWorkers implements ServedResource<TaskWorker> {
   readonly verbs = ['get', 'list'] as const;
   readonly schema = toOpenApiSchema(taskWorkerSchema);
   readonly columns = taskWorkerColumns;
-  readonly #records: RecordDoor;
+  readonly #records: AttemptGateway;
 
-  constructor(records: RecordDoor) {
+  constructor(records: AttemptGateway) {
     this.#records = records;
   }
 

@@ -2,7 +2,7 @@
 // resources about attempts and logs. Connections that fail become warnings, so that the others are still read.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { resultsLocationOf, type OpenConnection } from '../../connections/connection-state.ts';
-import type { QueueDoor } from '../contents/queue-door.ts';
+import type { QueueGateway } from '../contents/queue-door.ts';
 
 export interface Visited {
   /** A sentence for each reason why the response may be incomplete. */
@@ -16,16 +16,16 @@ export interface Visited {
  * `inUseSinceMs` is when the oldest TaskQueue of the connection was created.
  */
 export async function visitResults(
-  door: Pick<QueueDoor, 'list' | 'visit'>,
+  gateway: Pick<QueueGateway, 'list' | 'visit'>,
   namespace: string | undefined,
   work: (connection: OpenConnection, namespace: string, inUseSinceMs: number) => Promise<readonly string[] | undefined>,
 ): Promise<Visited> {
-  const queues = await door.list(namespace);
+  const queues = await gateway.list(namespace);
   const newestFirst = queues.toSorted((one, other) => createdAtMs(other) - createdAtMs(one));
   const oldestOfEach = new Map(newestFirst.map((each) => [`${each.metadata.namespace}/${each.spec.connection}`, each]));
   const ordered = [...oldestOfEach].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, queue]) => queue);
   const [seen, failures, warnings] = [new Set<string>(), [] as string[], new Set<string>()];
-  await door.visit(ordered, failures, async ({ connection, namespace: home }, oldest) => {
+  await gateway.visit(ordered, failures, async ({ connection, namespace: home }, oldest) => {
     const key = `${home} ${resultsLocationOf(connection)}`;
     if (seen.has(key)) return false;
     seen.add(key);

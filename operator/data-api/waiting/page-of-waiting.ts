@@ -7,7 +7,7 @@ import { whyStray } from '#core/why/why-stray.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { Drop, WaitingSearch } from '#io/brokers/waiting-search.ts';
 import { keyOf } from '#io/kube/object.ts';
-import type { OpenQueue, QueueDoor } from '../contents/queue-door.ts';
+import type { OpenQueue, QueueGateway } from '../contents/queue-door.ts';
 import type { Page, Selection } from '../contents/served-resource.ts';
 import { inList } from '../contents/shown-arguments.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
@@ -31,19 +31,19 @@ const PAGE_MS = 2_000;
 const WHOLE_MS = 20_000;
 
 /** Returns one page of waiting tasks, queue by queue. With `end`, it also drops them. */
-export async function pageOfWaiting(door: QueueDoor, selection: Selection, end?: EndDrop): Promise<Page<QueuedTask>> {
+export async function pageOfWaiting(gateway: QueueGateway, selection: Selection, end?: EndDrop): Promise<Page<QueuedTask>> {
   const choice = waitingChoiceOf(selection.labels, selection.fields);
   if (!choice.ok) throw new ApiFailure('BadRequest', choice.error);
   const after = selection.after === undefined ? undefined : tokenIn(selection.after);
-  const all = await door.list(selection.namespace);
+  const all = await gateway.list(selection.namespace);
   const chosen = all.filter((each) => choice.value.within(each.metadata) !== undefined);
   const queues = chosen.filter((each) => keyOf(each) >= (after?.queue ?? ''));
   const page = new WaitingPage({ choice: choice.value, limit: selection.limit, after, end });
-  await door.visit(queues, page.gaps, (queue, taskQueue) => page.fill(queue, taskQueue));
+  await gateway.visit(queues, page.gaps, (queue, taskQueue) => page.fill(queue, taskQueue));
   const namesQueue = [...selection.labels, ...selection.fields].some(({ key }) => key === 'queue');
   // Stray queues are skipped when tasks are dropped, and when the request names an existing TaskQueue.
   if (end === undefined && !page.hasEnded && namesQueue === (chosen.length === 0))
-    await page.addStrays(await strayQueues(door, all, page.strayWarnings), choice.value.isSearch || namesQueue);
+    await page.addStrays(await strayQueues(gateway, all, page.strayWarnings), choice.value.isSearch || namesQueue);
   return page.finish();
 }
 

@@ -7,7 +7,7 @@ import type { Stray } from '#core/resources/queue-contents/stray.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { OtherQueues } from '#io/brokers/queue-contents.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
-import type { OpenQueue, QueueDoor } from '../contents/queue-door.ts';
+import type { OpenQueue, QueueGateway } from '../contents/queue-door.ts';
 
 /** A queue in which tasks wait and that has no TaskQueue. */
 export interface StrayQueue extends OpenQueue {
@@ -25,19 +25,19 @@ const wireNameOf = ({ metadata, spec }: TaskQueue): string => spec.queueName ?? 
  * that.
  */
 export async function strayQueues(
-  door: QueueDoor,
+  gateway: QueueGateway,
   taskQueues: readonly TaskQueue[],
   warnings: string[],
 ): Promise<readonly StrayQueue[]> {
   const found: StrayQueue[] = [];
   const endsAtMs = performance.now() + BEGIN_WITHIN_MS;
   for (const [namespace, own] of Map.groupBy(taskQueues, ({ metadata }) => metadata.namespace)) {
-    const others = await door.listOfSharers(namespace);
+    const others = await gateway.listOfSharers(namespace);
     if (others === undefined || performance.now() > endsAtMs) {
       const why =
         others === undefined ? 'the TaskQueues of a namespace in sharedConnections cannot be read' : 'time ran out';
       warnings.push(`queues without a TaskQueue were not looked for in namespace ${namespace}: ${why}`);
-    } else found.push(...(await straysIn(door, { namespace, own, others }, warnings)));
+    } else found.push(...(await straysIn(gateway, { namespace, own, others }, warnings)));
   }
   return found;
 }
@@ -48,13 +48,13 @@ interface Home {
   readonly others: readonly TaskQueue[];
 }
 
-async function straysIn(door: QueueDoor, { namespace, own, others }: Home, warnings: string[]): Promise<StrayQueue[]> {
+async function straysIn(gateway: QueueGateway, { namespace, own, others }: Home, warnings: string[]): Promise<StrayQueue[]> {
   // Two Secrets may refer to one database, so a name counts as known whatever its connection.
   const formerNames = ({ status }: TaskQueue): string[] => (status?.movedFrom ?? []).map(({ queueName }) => queueName);
   const known = new Set([...own, ...others].flatMap((each) => [wireNameOf(each), ...formerNames(each)]));
   const names = [...new Set(own.map(({ spec }) => spec.connection))];
   const found: StrayQueue[] = [];
-  for (const opened of await Promise.all(names.map((name) => door.connect({ namespace, name })))) {
+  for (const opened of await Promise.all(names.map((name) => gateway.connect({ namespace, name })))) {
     if (!opened.ok) continue;
     const connection = opened.value;
     const { broker, ref } = connection;

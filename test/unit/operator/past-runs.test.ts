@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { parseSummary } from '#core/history/past-run.ts';
 import type { StoredSummary } from '#io/history/history-store.ts';
 import { pastRuns } from '#operator/data-api/contents/past-runs.ts';
-import type { HistoryDoor } from '#operator/data-api/contents/history-places.ts';
+import type { HistoryDeps } from '#operator/data-api/contents/history-places.ts';
 
 /** As many namespaces, each with a hundred runs in PostgreSQL. Counts the runs that were read. */
-function historyOf(namespaces: number): { history: HistoryDoor; read: () => number } {
+function historyOf(namespaces: number): { history: HistoryDeps; read: () => number } {
   let read = 0;
   const queues = Array.from({ length: namespaces }, (_, n) => ({
     metadata: { namespace: `n${n}` },
@@ -29,7 +29,7 @@ function historyOf(namespaces: number): { history: HistoryDoor; read: () => numb
     call: ({ path }: { path: string }) =>
       Promise.resolve(JSON.stringify({ metadata: { uid: path.split('/').at(-1) } })),
   };
-  return { history: { door, client, postgres: { of: storeOf } } as unknown as HistoryDoor, read: () => read };
+  return { history: { door, client, postgres: { of: storeOf } } as unknown as HistoryDeps, read: () => read };
 }
 
 test('a list of a thousand namespaces does not begin with everything that they have', async () => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { KubeError } from '#io/kube/kube-error.ts';
-import { QueueDoor, type QueueDoorOptions } from '#operator/data-api/contents/queue-door.ts';
+import { QueueGateway, type QueueGatewayOptions } from '#operator/data-api/contents/queue-door.ts';
 
 const queue = { metadata: { namespace: 'ml', name: 'mail' }, spec: { connection: 'arpeggio' } };
 
-function doorWhere(readNamespace: () => string): { readonly door: QueueDoor; readonly warnings: string[] } {
+function doorWhere(readNamespace: () => string): { readonly door: QueueGateway; readonly warnings: string[] } {
   const warnings: string[] = [];
   const call = ({ path }: { readonly path: string }): Promise<string> =>
     new Promise((resolve) => {
@@ -16,7 +16,7 @@ function doorWhere(readNamespace: () => string): { readonly door: QueueDoor; rea
     });
   const log = { warn: (_fields: object, message: string) => warnings.push(message) };
   const options = { client: { call }, connections: {}, watchNamespaces: [], log };
-  return { door: new QueueDoor(options as unknown as QueueDoorOptions), warnings };
+  return { door: new QueueGateway(options as unknown as QueueGatewayOptions), warnings };
 }
 
 // Kubernetes deletes whatever an API shows of a namespace that is being deleted: whole queues, for example.
