@@ -4,10 +4,10 @@ import { z } from 'zod';
 import { atMostHours, count, duration, timestamp } from './leaf.ts';
 
 /** Maximum number of predictions in a pool's status, which is about 40 kB. */
-export const mostGuesses = 100;
+export const maxPredictions = 100;
 /** The typical start time is the median over this many recent pods. */
 export const measuredPods = 5;
-export const mostGuessCharacters = 400;
+export const maxPredictionTextLength = 400;
 
 export const startAheadSchema = duration()
   .exactOptional()
@@ -27,9 +27,9 @@ export const podStartSchema = z.strictObject({
     .describe('The times of the latest pods, the newest first.'),
 });
 
-const guessSchema = z.strictObject({
-  id: z.string().max(mostGuessCharacters).describe('Tells this work from all other.'),
-  work: z.string().max(mostGuessCharacters).describe('The work in words, such as train of Workflow nightly-1.'),
+const predictionSchema = z.strictObject({
+  id: z.string().max(maxPredictionTextLength).describe('Tells this work from all other.'),
+  work: z.string().max(maxPredictionTextLength).describe('The work in words, such as train of Workflow nightly-1.'),
   workflow: z.string().max(253).exactOptional().describe('The Workflow whose step is expected, if there is one.'),
   source: z.string().max(64).describe('Why it is expected: Timer, DelayedMessage, Schedule, Beat or History.'),
   expectedAt: timestamp().describe('When the work was expected at the time of since.'),
@@ -42,12 +42,12 @@ const guessSchema = z.strictObject({
 export const aheadStatusSchema = z.strictObject({
   pods: count().describe('How many pods the pool has only because of expected work.'),
   guesses: z
-    .array(guessSchema.describe('Work that is expected.'))
-    .max(mostGuesses)
+    .array(predictionSchema.describe('Work that is expected.'))
+    .max(maxPredictions)
     .meta({ 'x-kubernetes-list-type': 'atomic' })
     .describe('The expected work that has pods, or had some and has not come yet.'),
 });
 
 export type PodStart = z.output<typeof podStartSchema>;
 export type AheadStatus = z.output<typeof aheadStatusSchema>;
-export type ShownGuess = z.output<typeof guessSchema>;
+export type PredictionStatus = z.output<typeof predictionSchema>;

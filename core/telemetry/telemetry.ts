@@ -3,7 +3,7 @@
 import type { EndedAttempt } from '../attempts/fold/recorded-attempt.ts';
 import type { Charges } from '../cost/charges.ts';
 import type { WorkflowStatus } from '../resources/workflow-status.ts';
-import type { GuessOutcome } from '../scaling/ahead/guess.ts';
+import type { PredictionOutcome } from '../scaling/ahead/guess.ts';
 import type { SlotState } from '../workflow/state/slots.ts';
 
 /** The Kubernetes object to which an event belongs. */
@@ -53,7 +53,7 @@ export interface Telemetry {
   /** The number of pods of a pool was changed. */
   poolScaled(pool: NamespacedName, direction: 'up' | 'down', reason: string): void;
   /** The pods of a prediction (`startAhead`) received their work, or were released. */
-  guessEnded(pool: NamespacedName, outcome: GuessOutcome): void;
+  predictionEnded(pool: NamespacedName, outcome: PredictionOutcome): void;
   /** A controller has reconciled one object. */
   reconciled(controller: string, outcome: 'done' | 'failed', seconds: number): void;
   /** A request to the API server ended. `code` is undefined if there was no response. */
@@ -84,7 +84,7 @@ export const noTelemetry: Telemetry = {
   workflowEnded: ignored,
   workDone: ignored,
   poolScaled: ignored,
-  guessEnded: ignored,
+  predictionEnded: ignored,
   reconciled: ignored,
   apiAnswered: ignored,
   watchBegan: ignored,

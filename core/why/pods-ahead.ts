@@ -1,18 +1,18 @@
 // Part of `kubectl arpeggio why`: mentions the pods that `startAhead` has started or kept for expected work in the
 // explanation of a WorkerPool or a Workflow.
-import { guessesText } from '../scaling/ahead/guess-text.ts';
+import { describePredictions } from '../scaling/ahead/guess-text.ts';
 import type { PoolSeen, Surroundings, Why } from './why.ts';
 
 /** Appends the predictions for which a pool has pods. */
-export function withGuesses(why: Why, { status }: PoolSeen, { nowMs }: Surroundings): Why {
-  const text = guessesText(status?.ahead?.guesses ?? [], nowMs);
+export function withPredictions(why: Why, { status }: PoolSeen, { nowMs }: Surroundings): Why {
+  const text = describePredictions(status?.ahead?.guesses ?? [], nowMs);
   return text === undefined ? why : { ...why, sentence: `${why.sentence}; ${text}` };
 }
 
 /** Appends the pods that pools have for later steps of a Workflow. */
 export function withPodsAhead(why: Why, workflow: string, { pools = [], nowMs }: Surroundings): Why {
   const texts = pools.flatMap(({ metadata, status }) => {
-    const text = guessesText(status?.ahead?.guesses.filter((guess) => guess.workflow === workflow) ?? [], nowMs);
+    const text = describePredictions(status?.ahead?.guesses.filter((prediction) => prediction.workflow === workflow) ?? [], nowMs);
     return text === undefined ? [] : [`in WorkerPool ${metadata.name}, ${text}`];
   });
   return { ...why, sentence: [why.sentence, ...texts].join('; ') };

@@ -4,7 +4,7 @@ import { beatTroubles, missedRuns } from './beat-trouble.ts';
 import { causeIn } from './cause.ts';
 import { describeCommand, doctorCommand } from './commands.ts';
 import { queuesByName } from './look-up.ts';
-import { withGuesses } from './pods-ahead.ts';
+import { withPredictions } from './pods-ahead.ts';
 import { slotsText, startingPods } from './pool-room.ts';
 import { chosenStops, faultCauses, tooOldWorkers } from './pool-stop.ts';
 import { troubleOf } from './root.ts';
@@ -24,7 +24,7 @@ export function whyPool(pool: PoolSeen, around: Surroundings = {}): Why {
     worstOf(troubles) ??
     (status?.conditions === undefined
       ? unseen
-      : (heldByQueue(pool, around) ?? withGuesses(poolWork(pool, around), pool, around)));
+      : (heldByQueue(pool, around) ?? withPredictions(poolWork(pool, around), pool, around)));
   return together([why, ...warningsOf(troubles)]);
 }
 

@@ -5,7 +5,7 @@ import type { EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import { countedOutcomeOf, countedOutcomes } from '#core/attempts/fold/tally.ts';
 import { costParts, type Charges, type CostPart } from '#core/cost/charges.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { GuessOutcome } from '#core/scaling/ahead/guess.ts';
+import type { PredictionOutcome } from '#core/scaling/ahead/guess.ts';
 import type { SetGauge } from '#core/telemetry/cluster-gauges.ts';
 import { cacheCalls, cacheEntries, type BeginSeries } from '#core/telemetry/foreseen-series.ts';
 import { metrics, type LabelsOf, type MetricLabel, type MetricOf } from '#core/telemetry/metrics.ts';
@@ -188,7 +188,7 @@ export class PrometheusMetrics implements Telemetry {
     this.#count('arpeggio_pool_scale_decisions_total', { namespace, pool, direction, reason }, 1);
   }
 
-  guessEnded({ namespace, name: pool }: NamespacedName, { isUsed, savedMs, wastedMs }: GuessOutcome): void {
+  predictionEnded({ namespace, name: pool }: NamespacedName, { isUsed, savedMs, wastedMs }: PredictionOutcome): void {
     this.#count('arpeggio_pool_ahead_guesses_total', { namespace, pool, outcome: 'used' }, Number(isUsed));
     this.#count('arpeggio_pool_ahead_guesses_total', { namespace, pool, outcome: 'unused' }, Number(!isUsed));
     this.#count('arpeggio_pool_ahead_saved_seconds_total', { namespace, pool }, savedMs / 1_000);

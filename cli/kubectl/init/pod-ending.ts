@@ -69,8 +69,8 @@ function judgeTerminated(
 ): Ending {
   const [, why, sentence] = /^(\w+): (.*)/.exec(message) ?? [];
   if (exitCode === unfitExitCode && sentence !== undefined) return { is: 'Failed', says: inOptions(why, sentence) };
-  const guess = exitCode === 137 ? ', probably for lack of memory' : '';
-  const end = `exit code ${String(exitCode)}${reason === 'OOMKilled' ? ', out of memory' : guess}`;
+  const likelyCause = exitCode === 137 ? ', probably for lack of memory' : '';
+  const end = `exit code ${String(exitCode)}${reason === 'OOMKilled' ? ', out of memory' : likelyCause}`;
   if (hasBegun(log)) return { is: 'Failed', says: `Python ended before it had described the app (${end})` };
   return { is: 'NotBegun', says: message.trim() === '' ? `it ended with ${end}` : message.trim() };
 }

@@ -3,7 +3,7 @@
 
 /** The wording for each source of expected work. */
 import { msOf } from '../../base/iso-date.ts';
-import type { ShownGuess } from '../../resources/start-ahead.ts';
+import type { PredictionStatus } from '../../resources/start-ahead.ts';
 import type { WorkSource } from './expected-work.ts';
 
 const because: Readonly<Record<string, string | undefined>> = {
@@ -18,18 +18,18 @@ const because: Readonly<Record<string, string | undefined>> = {
  * Returns a sentence such as `1 pod was started for train of Workflow a, due at …`, or undefined if no prediction has
  * pods.
  */
-export function guessesText(guesses: readonly ShownGuess[], nowMs?: number): string | undefined {
-  const [first, ...others] = guesses.filter(({ pods }) => pods > 0);
+export function describePredictions(predictions: readonly PredictionStatus[], nowMs?: number): string | undefined {
+  const [first, ...others] = predictions.filter(({ pods }) => pods > 0);
   if (first === undefined) return undefined;
   const more = others.reduce((sum, { pods }) => sum + pods, 0);
-  return guessText(first, nowMs) + (more === 0 ? '' : `, and ${more} more for other work`);
+  return describePrediction(first, nowMs) + (more === 0 ? '' : `, and ${more} more for other work`);
 }
 
 /**
  * Mentions the expected time only while it is in the future. Omit `nowMs` for a text that is stored, because that may
  * be read at any time.
  */
-export function guessText({ pods, kept, work, source, expectedAt }: ShownGuess, nowMs?: number): string {
+export function describePrediction({ pods, kept, work, source, expectedAt }: PredictionStatus, nowMs?: number): string {
   const many = pods === 1 ? '1 pod' : `${pods} pods`;
   const verb = kept === true ? `${pods === 1 ? 'is' : 'are'} kept` : `${pods === 1 ? 'was' : 'were'} started`;
   const [fact, how] = [`${many} ${verb} for ${work}`, because[source] ?? 'expected'];

@@ -3,7 +3,7 @@
 import type { ExpectedWork } from './expected-work.ts';
 
 /** Expected work for which a pool has pods, or had some. */
-export interface Guess extends Pick<ExpectedWork, 'id' | 'work' | 'workflow'> {
+export interface Prediction extends Pick<ExpectedWork, 'id' | 'work' | 'workflow'> {
   readonly source: string;
   readonly expectedAtMs: number;
   readonly pods: number;
@@ -46,25 +46,25 @@ export function aheadTimesOf(limitMs: number, startMs: number | undefined): Ahea
 }
 
 /** Returns how much longer a prediction may have pods. */
-export function leftMsOf(guess: Guess | undefined, { budgetMs }: AheadTimes, nowMs: number): number {
-  return budgetMs - (guess?.spentMs ?? 0) - (nowMs - (guess?.sinceMs ?? nowMs));
+export function leftMsOf(prediction: Prediction | undefined, { budgetMs }: AheadTimes, nowMs: number): number {
+  return budgetMs - (prediction?.spentMs ?? 0) - (nowMs - (prediction?.sinceMs ?? nowMs));
 }
 
 /** Decides whether expected work may start pods now, may only keep existing ones, or neither (undefined). */
 export function claimOf(
   { atMs, isLate = false }: ExpectedWork,
-  guess: Guess | undefined,
+  prediction: Prediction | undefined,
   times: AheadTimes,
   nowMs: number,
 ): 'Start' | 'Keep' | undefined {
   const inMs = Math.max(0, atMs - nowMs);
-  if (inMs > times.keepMs || inMs >= leftMsOf(guess, times, nowMs)) return undefined;
-  if (isLate) return guess?.sinceMs === undefined ? undefined : 'Keep';
+  if (inMs > times.keepMs || inMs >= leftMsOf(prediction, times, nowMs)) return undefined;
+  if (isLate) return prediction?.sinceMs === undefined ? undefined : 'Keep';
   return inMs <= times.leadMs && inMs >= tooNearMs ? 'Start' : 'Keep';
 }
 
 /** The outcome of a prediction whose pods were used or released. */
-export interface GuessOutcome {
+export interface PredictionOutcome {
   readonly isUsed: boolean;
   readonly pods: number;
   /** How much longer the work would have waited for a pod. */
@@ -73,8 +73,8 @@ export interface GuessOutcome {
   readonly wastedMs: number;
 }
 
-export function outcomeOf(guess: Guess, isUsed: boolean, startMs: number | undefined, nowMs: number): GuessOutcome {
-  const { pods, sinceMs = nowMs, isKept } = guess;
+export function outcomeOf(prediction: Prediction, isUsed: boolean, startMs: number | undefined, nowMs: number): PredictionOutcome {
+  const { pods, sinceMs = nowMs, isKept } = prediction;
   const heldMs = Math.max(0, nowMs - sinceMs);
   if (!isUsed) return { isUsed, pods, savedMs: 0, wastedMs: pods * heldMs };
   if (isKept) return { isUsed, pods, savedMs: startMs ?? 0, wastedMs: pods * heldMs };

@@ -2,10 +2,10 @@
 // arrives. Each such pod belongs to one prediction, and each prediction has pods for at most `startAhead`, however
 // often its expected time changes.
 import { defined } from '../../base/defined.ts';
-import { mostGuesses } from '../../resources/start-ahead.ts';
+import { maxPredictions } from '../../resources/start-ahead.ts';
 import { ExpectedLoad, type PresentLoad } from './expected-load.ts';
 import type { ExpectedWork } from './expected-work.ts';
-import { aheadTimesOf, claimOf, leftMsOf, outcomeOf, type AheadTimes, type Guess, type GuessOutcome } from './guess.ts';
+import { aheadTimesOf, claimOf, leftMsOf, outcomeOf, type AheadTimes, type Prediction, type PredictionOutcome } from './guess.ts';
 
 export interface AheadSpec {
   /** `startAhead`. With 0, all predictions end. */
@@ -31,9 +31,9 @@ export interface AheadObservation {
 
 export interface AheadPlan {
   /** To be passed to the next call. The pool needs their pods in addition to `wanted`. */
-  readonly guesses: readonly Guess[];
+  readonly guesses: readonly Prediction[];
   /** The outcomes of the predictions that have just lost their pods. */
-  readonly outcomes: readonly GuessOutcome[];
+  readonly outcomes: readonly PredictionOutcome[];
   /** When the plan will change even if its inputs do not. `Infinity` if never. */
   readonly recheckAtMs: number;
 }
@@ -55,18 +55,18 @@ interface Planning {
 }
 
 /** Computes the next predictions from the `known` ones and the current forecast. */
-export function planAhead(spec: AheadSpec, seen: AheadObservation, known: readonly Guess[], nowMs: number): AheadPlan {
+export function planAhead(spec: AheadSpec, seen: AheadObservation, known: readonly Prediction[], nowMs: number): AheadPlan {
   const mayCome = ({ source, atMs, queue }: ExpectedWork): boolean =>
     (source === 'History' || atMs > nowMs) && seen.present.rooms.get(queue)?.most !== 0;
   const coming = new Map(seen.expected.filter(mayCome).map((work) => [work.id, work]));
   const planning = { spec, seen, nowMs, coming, times: aheadTimesOf(spec.limitMs, spec.startMs) };
-  const before = withinLimit(known, coming).map((guess) => withGoneSince(guess, planning));
-  const granted = grantPods(new Map(before.map((guess) => [guess.id, guess])), planning);
+  const before = withinLimit(known, coming).map((prediction) => withGoneSince(prediction, planning));
+  const granted = grantPods(new Map(before.map((prediction) => [prediction.id, prediction])), planning);
   const outcomes = before
     .filter(({ id, pods }) => pods > 0 && !granted.has(id))
-    .map((guess) => outcomeOf(guess, isUsed(guess, planning), spec.startMs, nowMs));
-  const idle = before.filter((guess) => !granted.has(guess.id) && isRemembered(guess, planning));
-  const guesses = [...granted.values(), ...idle.map((guess) => withoutPods(guess, nowMs))];
+    .map((prediction) => outcomeOf(prediction, isUsed(prediction, planning), spec.startMs, nowMs));
+  const idle = before.filter((prediction) => !granted.has(prediction.id) && isRemembered(prediction, planning));
+  const guesses = [...granted.values(), ...idle.map((prediction) => withoutPods(prediction, nowMs))];
   return { guesses, outcomes, recheckAtMs: nextChange(guesses, planning) };
 }
 
@@ -74,54 +74,54 @@ export function planAhead(spec: AheadSpec, seen: AheadObservation, known: readon
  * When the list is full, drops the predictions for overdue runs. They get no pods anyway until their run has made
  * progress.
  */
-function withinLimit(known: readonly Guess[], coming: Planning['coming']): readonly Guess[] {
-  if (known.length < mostGuesses) return known;
+function withinLimit(known: readonly Prediction[], coming: Planning['coming']): readonly Prediction[] {
+  if (known.length < maxPredictions) return known;
   return known.filter(({ id, pods }) => pods > 0 || coming.get(id)?.isLate !== true);
 }
 
-function withGoneSince(guess: Guess, { coming, seen, nowMs }: Planning): Guess {
-  const isGone = seen.isComplete && !coming.has(guess.id);
-  return { ...guess, goneSinceMs: isGone ? (guess.goneSinceMs ?? nowMs) : undefined };
+function withGoneSince(prediction: Prediction, { coming, seen, nowMs }: Planning): Prediction {
+  const isGone = seen.isComplete && !coming.has(prediction.id);
+  return { ...prediction, goneSinceMs: isGone ? (prediction.goneSinceMs ?? nowMs) : undefined };
 }
 
-function isUsed(guess: Guess, { seen, times, nowMs }: Planning): boolean {
-  return seen.workCameAtMs >= (guess.goneSinceMs ?? nowMs) - forecastLagMs && leftMsOf(guess, times, nowMs) > 0;
+function isUsed(prediction: Prediction, { seen, times, nowMs }: Planning): boolean {
+  return seen.workCameAtMs >= (prediction.goneSinceMs ?? nowMs) - forecastLagMs && leftMsOf(prediction, times, nowMs) > 0;
 }
 
 /**
  * A prediction without pods is retained while its work may still come, so that the budget it has spent still counts.
  */
-function isRemembered(guess: Guess, planning: Planning): boolean {
-  const { goneSinceMs, pods } = guess;
+function isRemembered(prediction: Prediction, planning: Planning): boolean {
+  const { goneSinceMs, pods } = prediction;
   if (planning.spec.limitMs === 0) return false;
   if (goneSinceMs === undefined) return true;
-  return planning.nowMs < goneSinceMs + arrivalMs && !(pods > 0 && isUsed(guess, planning));
+  return planning.nowMs < goneSinceMs + arrivalMs && !(pods > 0 && isUsed(prediction, planning));
 }
 
-function withoutPods(guess: Guess, nowMs: number): Guess {
-  const spentMs = guess.spentMs + nowMs - (guess.sinceMs ?? nowMs);
-  return { ...guess, pods: 0, sinceMs: undefined, isKept: false, spentMs };
+function withoutPods(prediction: Prediction, nowMs: number): Prediction {
+  const spentMs = prediction.spentMs + nowMs - (prediction.sinceMs ?? nowMs);
+  return { ...prediction, pods: 0, sinceMs: undefined, isKept: false, spentMs };
 }
 
 /** Returns the predictions that have pods from now on, by id. */
-function grantPods(known: ReadonlyMap<string, Guess>, planning: Planning): ReadonlyMap<string, Guess> {
+function grantPods(known: ReadonlyMap<string, Prediction>, planning: Planning): ReadonlyMap<string, Prediction> {
   const { spec, seen, nowMs } = planning;
-  const granted = new Map<string, Guess>();
+  const granted = new Map<string, Prediction>();
   let { wanted: taken } = seen;
   const spare = (): number => Math.max(0, Math.min(seen.replicas, spec.maxReplicas) - taken);
-  const grant = (guess: Guess, pods: number): void => {
+  const grant = (prediction: Prediction, pods: number): void => {
     if (pods <= 0) return;
-    granted.set(guess.id, { ...guess, pods });
+    granted.set(prediction.id, { ...prediction, pods });
     taken += pods;
   };
-  for (const guess of known.values()) if (awaitsArrival(guess, planning)) grant(guess, Math.min(guess.pods, spare()));
+  for (const prediction of known.values()) if (awaitsArrival(prediction, planning)) grant(prediction, Math.min(prediction.pods, spare()));
   const claims = claimsOf(known, planning);
   const load = new ExpectedLoad(
     claims.map(({ work }) => work),
     seen.present,
     nowMs,
   );
-  let freeEntries = mostGuesses - known.size;
+  let freeEntries = maxPredictions - known.size;
   for (const { work, guess, claim } of claims) {
     const missing = Math.min(spec.maxReplicas, Math.ceil(load.add(work) / spec.tasksPerPod)) - taken;
     // A prediction keeps its pods when the current demand dips. Otherwise pods would start and stop all the time.
@@ -133,47 +133,47 @@ function grantPods(known: ReadonlyMap<string, Guess>, planning: Planning): Reado
   return granted;
 }
 
-function podsOf(guess: Guess | undefined): number {
-  return guess?.pods ?? 0;
+function podsOf(prediction: Prediction | undefined): number {
+  return prediction?.pods ?? 0;
 }
 
-function awaitsArrival(guess: Guess, planning: Planning): boolean {
+function awaitsArrival(prediction: Prediction, planning: Planning): boolean {
   const { coming, times, nowMs } = planning;
-  return !coming.has(guess.id) && leftMsOf(guess, times, nowMs) > 0 && isRemembered(guess, planning);
+  return !coming.has(prediction.id) && leftMsOf(prediction, times, nowMs) > 0 && isRemembered(prediction, planning);
 }
 
 /**
  * Returns the pod requests of expected work by priority: first work that already has pods, then work with an exact
  * time, then the nearest.
  */
-function claimsOf(known: ReadonlyMap<string, Guess>, { coming, times, nowMs }: Planning) {
+function claimsOf(known: ReadonlyMap<string, Prediction>, { coming, times, nowMs }: Planning) {
   const claims = [...coming.values()].flatMap((work) => {
-    const guess = known.get(work.id);
-    const claim = claimOf(work, guess, times, nowMs);
-    const rank = podsOf(guess) > 0 ? 0 : 1 + Number(work.source === 'History');
-    return claim === undefined ? [] : [{ work, guess, claim, rank }];
+    const prediction = known.get(work.id);
+    const claim = claimOf(work, prediction, times, nowMs);
+    const rank = podsOf(prediction) > 0 ? 0 : 1 + Number(work.source === 'History');
+    return claim === undefined ? [] : [{ work, guess: prediction, claim, rank }];
   });
   return claims.sort((one, other) => one.rank - other.rank || one.work.atMs - other.work.atMs).slice(0, mostClaims);
 }
 
 function withPods(
   { id, work, workflow, source, atMs }: ExpectedWork,
-  guess: Guess | undefined,
+  prediction: Prediction | undefined,
   { isKept, nowMs }: { readonly isKept: boolean; readonly nowMs: number },
-): Guess {
-  if (guess?.sinceMs !== undefined) return guess;
-  const times = { expectedAtMs: atMs, sinceMs: nowMs, spentMs: guess?.spentMs ?? 0 };
+): Prediction {
+  if (prediction?.sinceMs !== undefined) return prediction;
+  const times = { expectedAtMs: atMs, sinceMs: nowMs, spentMs: prediction?.spentMs ?? 0 };
   return { id, work, source, isKept, pods: 0, ...times, ...defined({ workflow }) };
 }
 
-function nextChange(guesses: readonly Guess[], { coming, times, nowMs, seen }: Planning): number {
-  const moments = guesses.flatMap((guess) => [
-    guess.pods > 0 ? nowMs + leftMsOf(guess, times, nowMs) : Infinity,
-    seen.isComplete ? (guess.goneSinceMs ?? Infinity) + arrivalMs : nowMs + 1_000,
+function nextChange(guesses: readonly Prediction[], { coming, times, nowMs, seen }: Planning): number {
+  const moments = guesses.flatMap((prediction) => [
+    prediction.pods > 0 ? nowMs + leftMsOf(prediction, times, nowMs) : Infinity,
+    seen.isComplete ? (prediction.goneSinceMs ?? Infinity) + arrivalMs : nowMs + 1_000,
     // Polls every second, because a short task may come and go between two readings of its queue, and then nothing
     // triggers a reconcile of the pool.
-    guess.pods > 0 && guess.goneSinceMs !== undefined ? nowMs + 1_000 : Infinity,
-    coming.get(guess.id)?.atMs ?? Infinity,
+    prediction.pods > 0 && prediction.goneSinceMs !== undefined ? nowMs + 1_000 : Infinity,
+    coming.get(prediction.id)?.atMs ?? Infinity,
   ]);
   for (const { atMs, isLate } of coming.values()) if (isLate !== true) moments.push(atMs - times.leadMs);
   return moments.reduce((first, atMs) => (atMs > nowMs ? Math.min(first, atMs) : first), Infinity);

@@ -5,15 +5,15 @@ import { defined } from '../../base/defined.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { msOf } from '../../base/iso-date.ts';
 import { plainLine } from '../../base/plain-text.ts';
-import { mostGuessCharacters, type ShownGuess } from '../../resources/start-ahead.ts';
+import { maxPredictionTextLength, type PredictionStatus } from '../../resources/start-ahead.ts';
 import { utcText } from '../../schedules/time-text.ts';
-import type { Guess } from './guess.ts';
+import type { Prediction } from './guess.ts';
 
 /** Times are rounded so that the next operator never has more of the `startAhead` budget left than this one. */
-export function shownGuess(guess: Guess): ShownGuess {
-  const { id, work, workflow, source, expectedAtMs, pods, sinceMs, isKept, spentMs } = guess;
+export function predictionToStatus(prediction: Prediction): PredictionStatus {
+  const { id, work, workflow, source, expectedAtMs, pods, sinceMs, isKept, spentMs } = prediction;
   return {
-    ...{ id, work: cutText(plainLine(work), mostGuessCharacters), source, expectedAt: utcText(expectedAtMs), pods },
+    ...{ id, work: cutText(plainLine(work), maxPredictionTextLength), source, expectedAt: utcText(expectedAtMs), pods },
     ...defined({ workflow, since: sinceMs === undefined ? undefined : utcText(sinceMs) }),
     ...(isKept ? { kept: true } : {}),
     ...(spentMs > 0 ? { spent: `${Math.ceil(spentMs / 1_000)}s` } : {}),
@@ -24,7 +24,7 @@ export function shownGuess(guess: Guess): ShownGuess {
  * Inverse of `predictionToStatus`. A time in the future was written by an operator whose clock is ahead, and counts as
  * now.
  */
-export function guessOf(shown: ShownGuess, nowMs: number): Guess {
+export function predictionFromStatus(shown: PredictionStatus, nowMs: number): Prediction {
   const { id, work, workflow, source, expectedAt, pods, since = '', kept = false, spent = '' } = shown;
   return {
     ...{ id, work, source, pods, isKept: kept, ...defined({ workflow }) },

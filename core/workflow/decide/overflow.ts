@@ -40,9 +40,9 @@ export function longListBy(plan: Plan, state: RunState, { at: own, slot, keep }:
   const join = certainJoinsOf(plan).get(step);
   if (join === undefined) return undefined;
   const at = slotOf(plan, state.maps, join.list, member);
-  const guess = (talliesOf(state).get(at) ?? Infinity) + length;
-  talliesOf(state).set(at, guess);
-  return guess > maxJoinBytes(join, listLimitOf(state)) ? { join, member, at } : undefined;
+  const estimate = (talliesOf(state).get(at) ?? Infinity) + length;
+  talliesOf(state).set(at, estimate);
+  return estimate > maxJoinBytes(join, listLimitOf(state)) ? { join, member, at } : undefined;
 }
 
 function talliesOf({ items }: RunState): Map<number, number> {

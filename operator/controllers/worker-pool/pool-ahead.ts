@@ -3,9 +3,9 @@
 import type { AheadStatus } from '#core/resources/start-ahead.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { noForecast, type ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
-import type { Guess } from '#core/scaling/ahead/guess.ts';
+import type { Prediction } from '#core/scaling/ahead/guess.ts';
 import { planAhead, type AheadPlan } from '#core/scaling/ahead/plan-ahead.ts';
-import { guessOf, shownGuess } from '#core/scaling/ahead/shown-guesses.ts';
+import { predictionFromStatus, predictionToStatus } from '#core/scaling/ahead/shown-guesses.ts';
 import type { ScalingSpec, ScalingVerdict } from '#core/scaling/decide.ts';
 import { sumDemand } from '#core/scaling/demand.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
@@ -41,7 +41,7 @@ export interface AheadFacts {
 export class PoolAhead {
   readonly #deps: AheadDeps;
   readonly #scaling: ScalingMemory;
-  #guesses: readonly Guess[] | undefined;
+  #predictions: readonly Prediction[] | undefined;
   /**
    * The number of pods that exist only because of predictions. Those of an ended prediction count until they are
    * removed.
@@ -56,36 +56,36 @@ export class PoolAhead {
 
   /** The value of `status.ahead`. Undefined while there is nothing to show. */
   get status(): AheadStatus | undefined {
-    const guesses = this.#guesses ?? [];
+    const guesses = this.#predictions ?? [];
     return this.#pods === 0 && guesses.length === 0
       ? undefined
-      : { pods: this.#pods, guesses: guesses.map(shownGuess) };
+      : { pods: this.#pods, guesses: guesses.map(predictionToStatus) };
   }
 
   decide(facts: AheadFacts): ScalingVerdict {
     const { pool, seen, nowMs } = facts;
-    const known = (this.#guesses ??= this.#adopt(pool, nowMs));
+    const known = (this.#predictions ??= this.#adopt(pool, nowMs));
     const spec = pool.spec.paused === true ? 'Paused' : facts.spec;
     const usual = this.#scaling.decide(spec, { ...seen, ahead: this.#pods }, nowMs);
     const isOff = startAheadMsOf(pool) === 0 && known.length === 0 && this.#pods === 0;
     // While the demand is unknown, no pod is added or removed. The predictions keep aging.
     if (isOff || seen.demand === undefined) return usual;
     const plan = this.#plan(facts, usual.replicas, known);
-    this.#guesses = plan.guesses;
-    for (const outcome of plan.outcomes) this.#deps.telemetry?.guessEnded(pool.metadata, outcome);
+    this.#predictions = plan.guesses;
+    for (const outcome of plan.outcomes) this.#deps.telemetry?.predictionEnded(pool.metadata, outcome);
     const used = podsOf(plan.outcomes.filter(({ isUsed }) => isUsed));
     const verdict = used === 0 ? usual : this.#scaling.decide(spec, { ...seen, ahead: this.#pods, used }, nowMs);
     this.#pods = Math.max(podsOf(plan.guesses), Math.min(this.#pods, seen.currentReplicas - verdict.replicas));
-    return withGuesses(verdict, plan, { ...facts, wanted: usual.replicas });
+    return withPredictedPods(verdict, plan, { ...facts, wanted: usual.replicas });
   }
 
-  #adopt({ status }: WorkerPool, nowMs: number): readonly Guess[] {
+  #adopt({ status }: WorkerPool, nowMs: number): readonly Prediction[] {
     const { pods = 0, guesses = [] } = status?.ahead ?? {};
     this.#pods = pods;
-    return guesses.map((shown) => guessOf(shown, nowMs));
+    return guesses.map((shown) => predictionFromStatus(shown, nowMs));
   }
 
-  #plan({ pool, spec, seen, startMs, taskMs, nowMs }: AheadFacts, wanted: number, known: readonly Guess[]): AheadPlan {
+  #plan({ pool, spec, seen, startMs, taskMs, nowMs }: AheadFacts, wanted: number, known: readonly Prediction[]): AheadPlan {
     const { queues, outlook, currentReplicas: replicas } = seen;
     const limitMs = startAheadMsOf(pool);
     const { expected, ending } = limitMs > 0 && queues.ok ? this.#deps.forecasts.of(queues.value) : noForecast;
@@ -115,7 +115,7 @@ export class PoolAhead {
 }
 
 /** One entry for each pod that is held for a step that its run still expects. That run is charged for the idle time. */
-function heldStepsOf(guesses: readonly Guess[], expected: readonly ExpectedWork[]) {
+function heldStepsOf(guesses: readonly Prediction[], expected: readonly ExpectedWork[]) {
   const steps = new Map(guesses.length === 0 ? [] : expected.map(({ id, step }) => [id, step]));
   return guesses.flatMap(({ id, pods }) => Array.from({ length: pods }, () => steps.get(id) ?? []).flat());
 }
@@ -124,7 +124,7 @@ function podsOf(all: readonly { readonly pods: number }[]): number {
   return all.reduce((sum, { pods }) => sum + pods, 0);
 }
 
-function withGuesses(
+function withPredictedPods(
   verdict: ScalingVerdict,
   { guesses, recheckAtMs: changesAtMs }: AheadPlan,
   { pool, seen, nowMs, wanted }: AheadFacts & { readonly wanted: number },

@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { EarlierDecision, ScalingDecision } from '#core/resources/scaling-decision.ts';
-import { guessesText } from '#core/scaling/ahead/guess-text.ts';
+import { describePredictions } from '#core/scaling/ahead/guess-text.ts';
 import type { ScalingSpec, WaitTarget } from '#core/scaling/decide.ts';
 import { secondsTime } from '../../conditions/condition-list.ts';
 import type { PoolPass } from './pool-pass.ts';
@@ -53,7 +53,7 @@ export function buildDecisions(known: Partial<Decisions> | undefined, pass: Pool
 }
 
 function guessedFor(reason: string, ahead: PoolPass['ahead']): string | undefined {
-  return reason === 'StartAhead' ? guessesText(ahead?.guesses ?? []) : undefined;
+  return reason === 'StartAhead' ? describePredictions(ahead?.guesses ?? []) : undefined;
 }
 
 /** Pods for different predicted work count as a different decision. */

@@ -3,7 +3,7 @@ import type { AheadStatus } from '#core/resources/start-ahead.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import type { EndingWork, ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
-import type { GuessOutcome } from '#core/scaling/ahead/guess.ts';
+import type { PredictionOutcome } from '#core/scaling/ahead/guess.ts';
 import { noTelemetry } from '#core/telemetry/telemetry.ts';
 import { PodStarts } from '#operator/controllers/worker-pool/pod-starts.ts';
 import { PoolAhead } from '#operator/controllers/worker-pool/pool-ahead.ts';
@@ -39,8 +39,8 @@ function work(at: number, more: Partial<ExpectedWork> = {}): ExpectedWork {
 /** Reconciles a pool whose pods start in 60 s once a second. `sizes` has each change as `<second>: <pods>`. */
 function live(seconds: number, at: (second: number) => Second, more: object = {}) {
   const autoscaling = { minReplicas: 0, maxReplicas: 4, scaleDownDelay: '30s', startAhead: '3m', ...more };
-  const [sizes, outcomes]: [string[], GuessOutcome[]] = [[], []];
-  const telemetry = { ...noTelemetry, guessEnded: (_pool: unknown, outcome: GuessOutcome) => outcomes.push(outcome) };
+  const [sizes, outcomes]: [string[], PredictionOutcome[]] = [[], []];
+  const telemetry = { ...noTelemetry, predictionEnded: (_pool: unknown, outcome: PredictionOutcome) => outcomes.push(outcome) };
   let [now, replicas, podSeconds]: [Second, number, number] = [{}, 0, 0];
   let shown: AheadStatus | undefined;
   let recheckAtMs: number | undefined;

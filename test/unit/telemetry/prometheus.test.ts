@@ -146,7 +146,7 @@ describe('the metrics', () => {
     prometheus.workflowEnded('team', 'Failed', 3);
     prometheus.workDone(queue, { ended: 2, workedMs: 1_500 });
     prometheus.poolScaled(queue, 'up', 'Demand');
-    prometheus.guessEnded(queue, { isUsed: true, pods: 1, savedMs: 60_000, wastedMs: 5_000 });
+    prometheus.predictionEnded(queue, { isUsed: true, pods: 1, savedMs: 60_000, wastedMs: 5_000 });
     prometheus.reconciled('workflow', 'done', 0.01);
     prometheus.apiAnswered('GET', 200);
     prometheus.apiAnswered('GET', undefined);
