@@ -13,14 +13,14 @@ export const processTimers: Timers = {
   after: (delayMs, call) => {
     const endMs = performance.now() + delayMs;
     let timer: NodeJS.Timeout;
-    const wait = (restMs: number): void => {
+    const wait = (waitMs: number): void => {
       timer = setTimeout(
         () => {
           const leftMs = endMs - performance.now();
           if (leftMs > 0) wait(leftMs);
           else call();
         },
-        Math.min(Math.ceil(restMs), longestTimerMs),
+        Math.min(Math.ceil(waitMs), longestTimerMs),
       );
     };
     wait(Math.max(0, delayMs));
@@ -30,7 +30,7 @@ export const processTimers: Timers = {
 };
 
 /** Resolves after `delayMs`. If the signal aborts before that, rejects with its reason. */
-export function rest(timers: Timers, delayMs: number, signal: AbortSignal): Promise<void> {
+export function abortableSleep(timers: Timers, delayMs: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     const end = (): void => {
       stop();

@@ -5,7 +5,7 @@ import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { mayPatchLease, type LeaseLocation } from '#io/kube/lease-object.ts';
 import { Lease } from '#io/kube/lease.ts';
-import { processTimers, rest } from '#io/process-timers.ts';
+import { processTimers, abortableSleep } from '#io/process-timers.ts';
 import type { Config } from './config.ts';
 import { leaseTimes, runLeaderGate } from './control/leader-gate.ts';
 import type { Reflectors } from './observed/reflectors.ts';
@@ -46,7 +46,7 @@ async function mayDivide(leaseLocation: LeaseLocation, log: Log, signal: AbortSi
       return mayPatch;
     } catch (error) {
       log.warn({ err: error }, 'cannot read or take the lease; trying again');
-      await rest(processTimers, leaseTimes.retryEveryMs, signal).catch(() => undefined);
+      await abortableSleep(processTimers, leaseTimes.retryEveryMs, signal).catch(() => undefined);
     }
   }
   return false;

@@ -31,20 +31,20 @@ export function captureOutput(onLine: (stream: OutputStream, line: string) => vo
 /** Splits chunks of text into complete lines. */
 class LineBuffer {
   readonly #onLine: (line: string) => void;
-  #rest = '';
+  #partialLine = '';
 
   constructor(onLine: (line: string) => void) {
     this.#onLine = onLine;
   }
 
   add(text: string): void {
-    const lines = (this.#rest + text).split('\n');
-    this.#rest = lines.pop() ?? '';
+    const lines = (this.#partialLine + text).split('\n');
+    this.#partialLine = lines.pop() ?? '';
     for (const line of lines) this.#onLine(line);
   }
 
   flush(): void {
-    if (this.#rest !== '') this.#onLine(this.#rest);
-    this.#rest = '';
+    if (this.#partialLine !== '') this.#onLine(this.#partialLine);
+    this.#partialLine = '';
   }
 }

@@ -106,7 +106,7 @@ export class LocalWorkers {
   }
 
   #hasWork(python: PythonTasks): boolean {
-    if (!python.worker.isResting || (this.#typeScript?.busy ?? 0) > 0) return true;
+    if (!python.worker.isIdle || (this.#typeScript?.busy ?? 0) > 0) return true;
     const hasQueued = this.#options.queues.names.some((queue) => this.local.broker.count(queue) > 0);
     return hasQueued || this.#waiting(python).some(({ inMs }) => inMs <= sentWithinMs);
   }

@@ -67,12 +67,12 @@ export class TestWorker {
   }
 
   /** Whether pytest is waiting for a job and there is none. */
-  get isResting(): boolean {
+  get isIdle(): boolean {
     return this.#give !== undefined;
   }
 
   async rest(): Promise<void> {
-    while (!this.isResting) await new Promise<void>((resolve) => this.#rested.push(resolve));
+    while (!this.isIdle) await new Promise<void>((resolve) => this.#rested.push(resolve));
   }
 
   /** Returns control to the test once no job is left. */

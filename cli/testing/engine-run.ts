@@ -16,7 +16,7 @@ export interface EngineRunParts {
   readonly run: LocalRun;
   readonly clock: VirtualClock;
   /** `calls` is optional, because the pytest fixture records its calls in Python. */
-  readonly runner: Pick<RecordingRunner, 'rest' | 'isResting'> & Partial<Pick<RecordingRunner, 'calls'>>;
+  readonly runner: Pick<RecordingRunner, 'rest' | 'isIdle'> & Partial<Pick<RecordingRunner, 'calls'>>;
 }
 
 /** Combines a local run, its virtual clock and the recorded calls of its tasks. */
@@ -123,7 +123,7 @@ export class EngineRun implements TestedRun {
       await this.#runner.rest();
       await yieldToEventLoop();
       const { events } = this.#clock;
-      if (events !== seen || !this.#runner.isResting) quiet = 0;
+      if (events !== seen || !this.#runner.isIdle) quiet = 0;
       seen = events;
     }
     const text = await this.#run.resultText();

@@ -43,7 +43,7 @@ export class RecordingRunner implements CallRunner {
     while (this.#atWork > 0) await new Promise<void>((resolve) => this.#rested.push(resolve));
   }
 
-  get isResting(): boolean {
+  get isIdle(): boolean {
     return this.#atWork === 0;
   }
 

@@ -114,7 +114,7 @@ function parseRedisConnection(
     return refuse('broker', 'is missing; give the URL of the broker, such as redis://host:6379/0');
   if (results === undefined)
     return refuse('results', 'is missing; repeat the URL of broker if results go to the same Redis');
-  return parseRest(data, {
+  return parseOptionalKeys(data, {
     broker,
     results,
     operatorBroker: operatorBroker ?? broker,
@@ -133,7 +133,7 @@ function parseAmqpConnection(
   const { results, operatorResults = results } = addresses.value;
   if (results === undefined || operatorResults === undefined)
     return refuse('results', 'is missing; RabbitMQ keeps no results, so give the URL of a Redis: redis://host:6379/0');
-  const parsed = parseRest(data, { broker: results, results, operatorBroker: operatorResults, operatorResults });
+  const parsed = parseOptionalKeys(data, { broker: results, results, operatorBroker: operatorResults, operatorResults });
   if (!parsed.ok) return parsed;
   return ok({ ...parsed.value, ...amqp, keyPrefix: inFlightKeyPrefix(parsed.value.resultKeyPrefix, amqp.amqp) });
 }
@@ -160,7 +160,7 @@ function parseAddresses(
   return ok(found);
 }
 
-function parseRest(
+function parseOptionalKeys(
   data: Readonly<Record<string, string | undefined>>,
   addresses: Record<AddressKey, RedisAddress>,
 ): Result<Connection, ConnectionError> {

@@ -88,10 +88,10 @@ export function expectedSeconds(
   nowSeconds: number,
 ): number | undefined {
   const since = reached?.seconds ?? 0;
-  const rests = past
+  const remainingTimes = past
     .map(({ seconds, ends }) => seconds - (reached === undefined ? 0 : (ends[reached.step] ?? Infinity)))
-    .filter((rest) => rest >= nowSeconds - since)
+    .filter((remaining) => remaining >= nowSeconds - since)
     .sort((one, other) => one - other);
-  const middle = rests[Math.floor((rests.length - 1) / 2)];
+  const middle = remainingTimes[Math.floor((remainingTimes.length - 1) / 2)];
   return middle === undefined ? undefined : since + middle;
 }

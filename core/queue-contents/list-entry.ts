@@ -57,12 +57,12 @@ function cutLetter(head: string, tail: string): BuriedMessage {
   const fields = objectIn(`${head.slice(0, Math.max(0, head.search(/,\s*"text":/)))}}`) ?? {};
   const { reason, message, at } = fields;
   const afterBody = tail.indexOf('\\"');
-  const rest = afterBody === -1 ? undefined : objectIn(`{"text":"${tail.slice(afterBody)}`)?.['text'];
+  const messageTail = afterBody === -1 ? undefined : objectIn(`{"text":"${tail.slice(afterBody)}`)?.['text'];
   return {
     reason: stringOf(reason) ?? unreadable.reason,
     message: stringOf(message) ?? '',
     at: typeof at === 'string' ? at : undefined,
-    shown: { text: withoutBody(stringOf(rest) ?? ''), isCut: true },
+    shown: { text: withoutBody(stringOf(messageTail) ?? ''), isCut: true },
   };
 }
 

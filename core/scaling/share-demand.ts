@@ -62,7 +62,7 @@ export function divideDemand(pools: readonly PoolCapacity[], loads: Loads): Read
   );
   for (const pool of known) {
     const inherited = pool.queues.filter((queue) => isHeir(pool, queue));
-    const demand = takeRest(demands.get(pool.key), inherited, left);
+    const demand = takeRemainder(demands.get(pool.key), inherited, left);
     demands.set(pool.key, pool.stuck === undefined || inherited.length > 0 ? demand : holdOn(demand, pool, loads));
   }
   return new Map(pools.map(({ key }) => [key, demands.get(key)]));
@@ -90,7 +90,7 @@ function takeUpTo(
   });
 }
 
-function takeRest(demand: Demand = none, queues: readonly string[], left: Leftover): Demand {
+function takeRemainder(demand: Demand = none, queues: readonly string[], left: Leftover): Demand {
   return queues.reduce((sum, queue) => takeFrom(queue, { share: sum, room: Infinity, left }), demand);
 }
 
@@ -100,10 +100,10 @@ function takeFrom(
   queue: string,
   { share, room, left }: { readonly share: Demand; readonly room: number; readonly left: Leftover },
 ): Demand {
-  const rest = left.get(queue) ?? { waiting: 0, held: 0 };
-  const waiting = Math.min(rest.waiting, Math.max(0, room));
-  const held = Math.min(rest.held, Math.max(0, room - waiting));
-  left.set(queue, { waiting: rest.waiting - waiting, held: rest.held - held });
+  const remaining = left.get(queue) ?? { waiting: 0, held: 0 };
+  const waiting = Math.min(remaining.waiting, Math.max(0, room));
+  const held = Math.min(remaining.held, Math.max(0, room - waiting));
+  left.set(queue, { waiting: remaining.waiting - waiting, held: remaining.held - held });
   return { ...share, waiting: share.waiting + waiting, held: share.held + held };
 }
 

@@ -53,10 +53,10 @@ export function findDueRuns(status: CronWorkflowStatus, facts: DueFacts): DueRun
   const hasMore = passed.length === timesPerPass;
   const due = passed.filter((timeMs, at) => at < passed.length - 1 || dueAtMs(timeMs, facts) <= nowMs);
   const wanted = hasMore ? due.slice(-scheduleLimits.madeUp) : notSuperseded(due, facts);
-  const rest = withMissed(status, due.slice(0, due.length - wanted.length), nowMs);
-  if (hasMore) return { status: rest, firstMs: undefined, nextDueMs: undefined, expiresMs: Infinity, hasMore };
+  const updated = withMissed(status, due.slice(0, due.length - wanted.length), nowMs);
+  if (hasMore) return { status: updated, firstMs: undefined, nextDueMs: undefined, expiresMs: Infinity, hasMore };
   const nextMs = timetable.after(due.at(-1) ?? afterMs);
-  return { ...withoutLate(rest, wanted, facts), nextDueMs: nextMs && dueAtMs(nextMs, facts), hasMore };
+  return { ...withoutLate(updated, wanted, facts), nextDueMs: nextMs && dueAtMs(nextMs, facts), hasMore };
 }
 
 function notSuperseded(due: readonly number[], facts: DueFacts): readonly number[] {
@@ -71,8 +71,8 @@ function notSuperseded(due: readonly number[], facts: DueFacts): readonly number
 function withMissed(status: CronWorkflowStatus, times: readonly number[], nowMs: number): CronWorkflowStatus {
   const { waiting } = status;
   const waited = waiting !== undefined && msOf(waiting.time) === times[0] ? 1 : 0;
-  const rest = withSkipped(status, times.slice(0, waited), { reason: waiting?.reason ?? '', nowMs });
-  return withSkipped(rest, times.slice(waited), { reason: 'Missed', nowMs });
+  const updated = withSkipped(status, times.slice(0, waited), { reason: waiting?.reason ?? '', nowMs });
+  return withSkipped(updated, times.slice(waited), { reason: 'Missed', nowMs });
 }
 
 function withoutLate(status: CronWorkflowStatus, times: readonly number[], facts: DueFacts) {
@@ -82,15 +82,15 @@ function withoutLate(status: CronWorkflowStatus, times: readonly number[], facts
   const isMissable = (timeMs: number): boolean =>
     schedule.spec.missed === 'None' &&
     !(status.waiting?.reason === 'Overlap' && status.waiting.time === utcText(timeMs));
-  let rest = status;
+  let updated = status;
   for (const timeMs of times) {
     const allowedMs = Math.min(deadlineMs, isMissable(timeMs) ? missedAfterMs : Infinity);
     const expiresMs = dueAtMs(timeMs, facts) + allowedMs + 1;
-    if (nowMs < expiresMs) return { status: rest, firstMs: timeMs, expiresMs };
-    rest =
+    if (nowMs < expiresMs) return { status: updated, firstMs: timeMs, expiresMs };
+    updated =
       allowedMs === deadlineMs
-        ? withSkipped(rest, [timeMs], { reason: 'TooLate', nowMs })
-        : withMissed(rest, [timeMs], nowMs);
+        ? withSkipped(updated, [timeMs], { reason: 'TooLate', nowMs })
+        : withMissed(updated, [timeMs], nowMs);
   }
-  return { status: rest, firstMs: undefined, expiresMs: Infinity };
+  return { status: updated, firstMs: undefined, expiresMs: Infinity };
 }

@@ -28,11 +28,11 @@ export function withEndedRuns(status: CronWorkflowStatus, runs: OwnedRuns): Cron
   for (const run of status.active ?? []) {
     const state = endOf(run, runs);
     if (state === undefined) continue;
-    const rest = { ...next, active: (next.active ?? []).filter((each) => each !== run) };
+    const withoutRun = { ...next, active: (next.active ?? []).filter((each) => each !== run) };
     next =
       run.backfill === undefined
-        ? withOutcome(withFailure(rest, run, state, runs), run, state)
-        : withBackfillOutcome(rest, run, state);
+        ? withOutcome(withFailure(withoutRun, run, state, runs), run, state)
+        : withBackfillOutcome(withoutRun, run, state);
   }
   return withRetriedOutcome(next, runs.present);
 }

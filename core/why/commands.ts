@@ -10,8 +10,8 @@ type Named = Pick<ObjectMetadata, 'name' | 'namespace'>;
  * Builds a command of the plugin, such as `kubectl arpeggio retry nightly -n ml`. If `subcommand` ends in `/`, it names
  * the kind, as in `resume queue/mail`.
  */
-export function pluginCommand(words: string, { name, namespace }: Named, rest = ''): string {
-  return `kubectl arpeggio ${words}${words.endsWith('/') ? '' : ' '}${name} -n ${namespace}${rest === '' ? '' : ` ${rest}`}`;
+export function pluginCommand(words: string, { name, namespace }: Named, extraArgs = ''): string {
+  return `kubectl arpeggio ${words}${words.endsWith('/') ? '' : ' '}${name} -n ${namespace}${extraArgs === '' ? '' : ` ${extraArgs}`}`;
 }
 
 /**
@@ -67,6 +67,6 @@ export function createQueueCommand(name: string, namespace: string): string {
 }
 
 /** Builds a command for all pods of a pool. */
-export function podsCommand(verb: string, { name, namespace }: Named, rest = ''): string {
-  return `kubectl ${verb} -n ${namespace} -l arpeggio.dev/pool=${name}${rest === '' ? '' : ` ${rest}`}`;
+export function podsCommand(verb: string, { name, namespace }: Named, extraArgs = ''): string {
+  return `kubectl ${verb} -n ${namespace} -l arpeggio.dev/pool=${name}${extraArgs === '' ? '' : ` ${extraArgs}`}`;
 }

@@ -30,7 +30,7 @@ function untroubled(queue: QueueSeen, around: Surroundings): Why {
     };
   const waiting = waitingIn(queue);
   if (waiting === undefined) return { sentence: `it is not known yet what waits in TaskQueue ${metadata.name}` };
-  return waiting === 0 ? restOf(queue) : withBacklogWait(behind(tasksWait(waiting), causeIn(queue, around)), queue);
+  return waiting === 0 ? describeEmptyQueue(queue) : withBacklogWait(behind(tasksWait(waiting), causeIn(queue, around)), queue);
 }
 
 /** Returns all problems that need a person. A deliberately stopped pool counts only while tasks wait for it. */
@@ -120,7 +120,7 @@ function lostMessages(queue: QueueSeen): readonly Trouble[] {
   return [troubleOf({ sentence, command: describeCommand('taskqueues', metadata) })];
 }
 
-function restOf({ metadata, status = {} }: QueueSeen): Why {
+function describeEmptyQueue({ metadata, status = {} }: QueueSeen): Why {
   const { inFlight = 0, scheduled = 0, dead = 0 } = status;
   const parts = [
     `nothing waits in TaskQueue ${metadata.name}`,

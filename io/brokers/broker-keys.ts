@@ -47,7 +47,7 @@ export class BrokerKeys {
   }
 
   /** Exists while this pod is cordoned, so that its workers claim no messages. Has a TTL. */
-  rest(podUid: string): string {
+  cordon(podUid: string): string {
     return `${this.#prefix}arp:rest:${podUid}`;
   }
 

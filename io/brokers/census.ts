@@ -35,12 +35,12 @@ export type Ask = (methods: readonly InspectMethod[], ids: ReadonlySet<string>) 
 export async function takeCensus(ids: ReadonlySet<string>, ask: Ask): Promise<Census> {
   const running = answeredIn(await ask(['active'], ids));
   const held = holdersAmong(ids, running);
-  const rest = new Set([...ids].filter((id) => !held.has(id)));
-  if (rest.size === 0) return { holders: held, workers: ok(new Map()) };
+  const remaining = new Set([...ids].filter((id) => !held.has(id)));
+  if (remaining.size === 0) return { holders: held, workers: ok(new Map()) };
   const silence = silenceOf(running);
   if (silence !== undefined) return { holders: held, workers: fail(silence) };
-  const others = answeredIn(await ask(['query_task', 'scheduled', 'stats'], rest));
-  const holders = new Map([...held, ...holdersAmong(rest, others)]);
+  const others = answeredIn(await ask(['query_task', 'scheduled', 'stats'], remaining));
+  const holders = new Map([...held, ...holdersAmong(remaining, others)]);
   const nobody = silenceOf(others);
   return { holders, workers: nobody === undefined ? ok(uptimesOf(others)) : fail(nobody) };
 }

@@ -71,11 +71,11 @@ export class KubeClient {
       for await (const chunk of answer.body as AsyncIterable<Uint8Array>) {
         const [end = '', ...lines] = decoder.decode(chunk, { stream: true }).split('\n');
         parts.push(end);
-        const rest = lines.pop();
-        if (rest === undefined) continue;
+        const partialLine = lines.pop();
+        if (partialLine === undefined) continue;
         yield parts.join('');
         yield* lines;
-        parts = [rest];
+        parts = [partialLine];
       }
     } catch (error) {
       throw asKubeError(call, error);

@@ -4,7 +4,7 @@ import { backoffMs } from '#core/base/backoff.ts';
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
-import { processTimers, rest } from '../process-timers.ts';
+import { processTimers, abortableSleep } from '../process-timers.ts';
 import type { KubeClient } from './client.ts';
 import { ExpectedObjects } from './expected-objects.ts';
 import { isKubeError } from './kube-error.ts';
@@ -168,7 +168,7 @@ export class Reflector<T extends KubeObject> {
       } catch (error) {
         if (signal.aborted) return;
         const why = this.isOptional ? whyUnavailable(this.#options.scope.resource, error) : undefined;
-        if (why === undefined) await this.#rest(position, error, signal);
+        if (why === undefined) await this.#backOff(position, error, signal);
         else await this.#doWithout(namespace, { position, why }, signal);
       }
     }
@@ -200,7 +200,7 @@ export class Reflector<T extends KubeObject> {
     position.version = undefined;
     this.#notifyAll(this.#store.replace([], namespace));
     this.#markSynced(namespace);
-    await rest(this.#timers, unavailableAgainMs, signal).catch(() => undefined);
+    await abortableSleep(this.#timers, unavailableAgainMs, signal).catch(() => undefined);
   }
 
   /**
@@ -227,7 +227,7 @@ export class Reflector<T extends KubeObject> {
       silence.stop();
     }
     // Avoids a busy loop when the server closes every watch immediately.
-    if (this.#timers.nowMs() - openedAtMs < 1_000) await rest(this.#timers, 200 + this.#timers.chance() * 300, signal);
+    if (this.#timers.nowMs() - openedAtMs < 1_000) await abortableSleep(this.#timers, 200 + this.#timers.chance() * 300, signal);
   }
 
   #reached(namespace: string | undefined, version: string | undefined): void {
@@ -251,7 +251,7 @@ export class Reflector<T extends KubeObject> {
     }
   }
 
-  async #rest(position: Position, error: unknown, signal: AbortSignal): Promise<void> {
+  async #backOff(position: Position, error: unknown, signal: AbortSignal): Promise<void> {
     const { log, scope, telemetry = noTelemetry } = this.#options;
     position.failures += 1;
     telemetry.watchFailed(scope.resource.plural);
@@ -265,7 +265,7 @@ export class Reflector<T extends KubeObject> {
     const fields = { resource: scope.resource.plural, failures: position.failures, waitMs, err: error };
     if (position.failures > 2) log.warn(fields, 'cannot follow a resource; trying again');
     else log.debug(fields, 'a watch ended; opening the next');
-    await rest(this.#timers, waitMs, signal).catch(() => undefined);
+    await abortableSleep(this.#timers, waitMs, signal).catch(() => undefined);
   }
 
   #read(client: KubeClient, namespace: string | undefined, signal?: AbortSignal): Promise<ObjectList<T>> {

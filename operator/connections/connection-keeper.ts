@@ -6,7 +6,7 @@ import type { Log } from '#core/base/log.ts';
 import type { Result } from '#core/base/result.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import { processTimers, rest } from '#io/process-timers.ts';
+import { processTimers, abortableSleep } from '#io/process-timers.ts';
 import {
   type ConnectionFailure,
   type ConnectionRef,
@@ -200,7 +200,7 @@ export class ConnectionKeeper {
 
   /** Sleeps for `ms`. Resolves to false if the signal aborts first. */
   #hasRested(ms: number, signal: AbortSignal): Promise<boolean> {
-    return rest(this.#timers, ms, signal).then(
+    return abortableSleep(this.#timers, ms, signal).then(
       () => true,
       () => false,
     );

@@ -6,8 +6,8 @@ import { processTimers } from '#io/process-timers.ts';
 /** A group of up to this size is woken for every change. */
 const smallGroup = 50;
 /** A larger group has a cooldown of this long per member, so it costs at most 2,000 wakes a second. */
-const restPerMemberMs = 0.5;
-const longestRestMs = 5_000;
+const cooldownPerMemberMs = 0.5;
+const maxCooldownMs = 5_000;
 
 /**
  * Wakes a group of objects. The first change wakes the group at once. A large group then has a cooldown, and all
@@ -16,7 +16,7 @@ const longestRestMs = 5_000;
 export class GroupWaker {
   readonly #wake: (group: string) => number;
   readonly #timers: Timers;
-  readonly #resting = new Map<string, { isAsked: boolean; readonly stop: () => void }>();
+  readonly #cooldowns = new Map<string, { isAsked: boolean; readonly stop: () => void }>();
 
   /** `wake` wakes the current members of a group and returns how many objects it examined. */
   constructor(wake: (group: string) => number, timers: Timers = processTimers) {
@@ -25,23 +25,23 @@ export class GroupWaker {
   }
 
   wake(group: string): void {
-    const resting = this.#resting.get(group);
-    if (resting !== undefined) {
-      resting.isAsked = true;
+    const cooldown = this.#cooldowns.get(group);
+    if (cooldown !== undefined) {
+      cooldown.isAsked = true;
       return;
     }
     const members = this.#wake(group);
     if (members <= smallGroup) return;
-    const stop = this.#timers.after(Math.min(longestRestMs, members * restPerMemberMs), () => {
-      const isAsked = this.#resting.get(group)?.isAsked === true;
-      this.#resting.delete(group);
+    const stop = this.#timers.after(Math.min(maxCooldownMs, members * cooldownPerMemberMs), () => {
+      const isAsked = this.#cooldowns.get(group)?.isAsked === true;
+      this.#cooldowns.delete(group);
       if (isAsked) this.wake(group);
     });
-    this.#resting.set(group, { isAsked: false, stop });
+    this.#cooldowns.set(group, { isAsked: false, stop });
   }
 
   close(): void {
-    for (const { stop } of this.#resting.values()) stop();
-    this.#resting.clear();
+    for (const { stop } of this.#cooldowns.values()) stop();
+    this.#cooldowns.clear();
   }
 }

@@ -3,7 +3,7 @@
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { Lease } from '#io/kube/lease.ts';
-import { processTimers, rest } from '#io/process-timers.ts';
+import { processTimers, abortableSleep } from '#io/process-timers.ts';
 
 /**
  * Timing of the Lease. A leader that is cut off may keep running for a while beside its successor; the fence in Redis
@@ -161,7 +161,7 @@ class Expiry {
 
 /** Sleeps for `ms`. Resolves to false if the signal aborts first. */
 async function hasRested(timers: Timers, ms: number, signal: AbortSignal): Promise<boolean> {
-  return rest(timers, ms, signal).then(
+  return abortableSleep(timers, ms, signal).then(
     () => true,
     () => false,
   );

@@ -52,8 +52,8 @@ export class StatusWriter<T extends WithStatus> {
     const key = keyOf(object);
     const patch = patchOf(object.status, status);
     if (patch === undefined) return undefined;
-    const restMs = 'conditions' in patch ? Math.min(quietMs, mostQuietOfConditionsMs) : quietMs;
-    const waitMs = (this.#writtenAtMs.get(key) ?? -Infinity) + restMs - timers.nowMs();
+    const intervalMs = 'conditions' in patch ? Math.min(quietMs, mostQuietOfConditionsMs) : quietMs;
+    const waitMs = (this.#writtenAtMs.get(key) ?? -Infinity) + intervalMs - timers.nowMs();
     if (waitMs > 0) return { requeueAfterMs: waitMs };
     try {
       reflector.adopt(await patchStatus(client, resource, object, patch));

@@ -103,7 +103,7 @@ export function changedPods(before: DepthReading | undefined, after: DepthReadin
     if (known?.busy !== busy || known.slots !== slots || known.room !== room) return true;
     return known.done?.running !== done?.running || known.isLoading !== isLoading;
   });
-  const [rested = new Map<string, number>(), resting = new Map<string, number>()] = [before?.resting, after.resting];
-  const turned = [...rested.keys(), ...resting.keys()].filter((podUid) => rested.has(podUid) !== resting.has(podUid));
+  const [rested = new Map<string, number>(), isCordoned = new Map<string, number>()] = [before?.resting, after.resting];
+  const turned = [...rested.keys(), ...isCordoned.keys()].filter((podUid) => rested.has(podUid) !== isCordoned.has(podUid));
   return new Set([...changed.map(({ podUid }) => podUid), ...past.keys(), ...turned]);
 }

@@ -14,7 +14,7 @@ export const templateLabel = 'pod-template-hash';
  * A pod counts as cordoned only if its cordon lasts at least this much longer, which covers the time until it is told
  * to stop.
  */
-const leastRestMs = 5_000;
+const minCordonMs = 5_000;
 
 /** A pod with the number of tasks that its worker has claimed. */
 export interface WorkerPod extends LeavingPod {
@@ -41,7 +41,7 @@ export function workerPodsOf(
       template: labels[templateLabel] ?? '',
       // The worker process has exited, so nothing works on what it had claimed. The next process requeues that.
       held: waitingReason === undefined ? (held.get(uid) ?? 0) : 0,
-      isResting: restMs >= leastRestMs,
+      isResting: restMs >= minCordonMs,
       canRest: !deaf.has(uid),
       cost: costOf(annotations),
     };

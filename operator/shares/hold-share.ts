@@ -97,7 +97,7 @@ class PartitionHolder {
     } catch (error) {
       if (!this.#isFailing) log.warn({ err: error }, 'cannot read or change the shares in the lease; trying again');
       this.#isFailing = true;
-      await this.#rest(leaseTimes.retryEveryMs);
+      await this.#sleep(leaseTimes.retryEveryMs);
     }
   }
 
@@ -149,7 +149,7 @@ class PartitionHolder {
       if (gone.length > 0) log.warn({ operators: gone }, 'operators are silent; their namespaces go to the others');
       return;
     }
-    await this.#rest(timers.chance() * 20);
+    await this.#sleep(timers.chance() * 20);
     await lease.refresh();
   }
 
@@ -157,11 +157,11 @@ class PartitionHolder {
   async #pollLater(): Promise<void> {
     const { lease, timers } = this.#options;
     const isAlone = lease.partitions.operators.length === 1;
-    await this.#rest(isAlone ? leaseTimes.renewEveryMs : leaseTimes.retryEveryMs * (0.8 + timers.chance() * 0.4));
+    await this.#sleep(isAlone ? leaseTimes.renewEveryMs : leaseTimes.retryEveryMs * (0.8 + timers.chance() * 0.4));
     if (lease.partitions.operators.length > 1 && this.isMember) await lease.refresh();
   }
 
-  #rest(ms: number): Promise<void> {
+  #sleep(ms: number): Promise<void> {
     if (this.#signal.aborted) return Promise.resolve();
     return new Promise((resolve) => {
       const stop = this.#options.timers.after(ms, resolve);

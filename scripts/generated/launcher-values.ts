@@ -74,7 +74,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     LIVES_KEY: keys.lives(''),
     CAUSE_FIELD,
     LEASE_KEY: keys.lease(''),
-    REST_KEY: keys.rest(''),
+    REST_KEY: keys.cordon(''),
     BATCHING_KEY: keys.batching(''),
     VOID_KEY: keys.void(''),
     BELL_KEY: keys.bell(''),
@@ -220,8 +220,8 @@ export function buildLauncherValues(): string {
   // Define this shared Lua code only once. Every pod has the launcher in its command, and the code is too long for
   // compression to find its copies.
   const part = openLinesLua();
-  const rest = texts.map((text) => text.replaceAll(part, '""" + _OPEN_LINES_LUA + r"""'));
-  return `${[head, `_OPEN_LINES_LUA = ${pythonOf(part)}`, ...rest].join('\n\n')}\n`;
+  const deduplicated = texts.map((text) => text.replaceAll(part, '""" + _OPEN_LINES_LUA + r"""'));
+  return `${[head, `_OPEN_LINES_LUA = ${pythonOf(part)}`, ...deduplicated].join('\n\n')}\n`;
 }
 
 export function pythonOf(value: unknown, indent = ''): string {

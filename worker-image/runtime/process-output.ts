@@ -9,22 +9,22 @@ const MAX_LINE_LENGTH = 16_384;
  */
 export class ProcessOutput {
   readonly #onText: (text: string) => void;
-  #rest = '';
+  #partialLine = '';
 
   constructor(stream: Readable, onText: (text: string) => void) {
     this.#onText = onText;
     stream.setEncoding('utf8').on('data', (chunk: string) => {
-      const text = this.#rest + chunk;
+      const text = this.#partialLine + chunk;
       const whole = text.lastIndexOf('\n') + 1;
       const end = text.length - whole > MAX_LINE_LENGTH ? text.length : whole;
-      this.#rest = text.slice(end);
+      this.#partialLine = text.slice(end);
       if (end > 0) onText(text.slice(0, end));
     });
   }
 
   /** Forwards the incomplete last line, with a newline. */
   flush(): void {
-    if (this.#rest !== '') this.#onText(`${this.#rest}\n`);
-    this.#rest = '';
+    if (this.#partialLine !== '') this.#onText(`${this.#partialLine}\n`);
+    this.#partialLine = '';
   }
 }

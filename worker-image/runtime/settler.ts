@@ -85,12 +85,12 @@ export class Settler {
     const wasSent = publications.length === 0 || (await tryUntilStored(this.#ports, () => this.#tried([onlySent])));
     if (!wasSent)
       log.warn({}, 'a callback or next step could not be sent: its queue is no list; it is kept as a dead letter');
-    const rest = wasSent ? { ...settlement, publications: [] } : withoutPublications(settlement);
-    const wasTaken = await tryUntilStored(this.#ports, () => this.#tried([rest]));
+    const remainder = wasSent ? { ...settlement, publications: [] } : withoutPublications(settlement);
+    const wasTaken = await tryUntilStored(this.#ports, () => this.#tried([remainder]));
     if (!wasTaken) {
-      const fields = { keys: keysOf(rest) };
+      const fields = { keys: keysOf(remainder) };
       log.error(fields, 'what a task left behind is refused: one of these keys is of another type; remove it');
-      await tryUntilStored(this.#ports, () => consumer.settle([rest]));
+      await tryUntilStored(this.#ports, () => consumer.settle([remainder]));
     }
     done();
   }

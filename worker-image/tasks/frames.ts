@@ -24,12 +24,12 @@ export class FrameReader<Message> {
     this.#bytes += chunk.length;
     if (this.#bytes < this.#needed) return [];
     const messages: Message[] = [];
-    let rest = Buffer.concat(this.#chunks);
-    for (this.#needed = neededFor(rest); rest.length >= this.#needed; this.#needed = neededFor(rest)) {
-      messages.push(deserialize(rest.subarray(HEAD_BYTES, this.#needed)) as Message);
-      rest = rest.subarray(this.#needed);
+    let remaining = Buffer.concat(this.#chunks);
+    for (this.#needed = neededFor(remaining); remaining.length >= this.#needed; this.#needed = neededFor(remaining)) {
+      messages.push(deserialize(remaining.subarray(HEAD_BYTES, this.#needed)) as Message);
+      remaining = remaining.subarray(this.#needed);
     }
-    [this.#chunks, this.#bytes] = [rest.length === 0 ? [] : [rest], rest.length];
+    [this.#chunks, this.#bytes] = [remaining.length === 0 ? [] : [remaining], remaining.length];
     return messages;
   }
 }

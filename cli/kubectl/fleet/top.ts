@@ -22,7 +22,7 @@ const usualPauseMs = 2_000;
  * Listing 10,000 runs is expensive for the API server, so the pause between refreshes is at least this multiple of the
  * time that the last one took.
  */
-const restFactor = 4;
+const pauseFactor = 4;
 /** Maximum number of CanvasRuns to list. */
 const mostRuns = 500;
 
@@ -45,8 +45,8 @@ export async function showTop(call: Call, pauseMs = usualPauseMs): Promise<numbe
       } catch (error) {
         area.draw([...seen, ...staleWarning(call, error)]);
       }
-      const restMs = Math.max(pauseMs, restFactor * (performance.now() - beganMs));
-      await pause(restMs, undefined, { signal }).catch(() => undefined);
+      const delayMs = Math.max(pauseMs, pauseFactor * (performance.now() - beganMs));
+      await pause(delayMs, undefined, { signal }).catch(() => undefined);
     }
   } finally {
     area.end();

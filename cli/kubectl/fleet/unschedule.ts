@@ -7,7 +7,7 @@ import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import { patchCommand } from '#core/why/commands.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { patchSpec, readObject } from '#io/kube/verbs.ts';
-import { processTimers, rest } from '#io/process-timers.ts';
+import { processTimers, abortableSleep } from '#io/process-timers.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Call } from '../call.ts';
 import { kinds } from '../objects.ts';
@@ -24,7 +24,7 @@ export async function unschedule(call: Call): Promise<number> {
   const queues = await chosenQueues(call);
   if (queues.length === 0) call.terminal.err('there are no TaskQueues\n');
   for (const queue of queues) await release(call, queue);
-  if (queues.length > 0) await rest(processTimers, POLL_INTERVAL_MS, call.signal);
+  if (queues.length > 0) await abortableSleep(processTimers, POLL_INTERVAL_MS, call.signal);
   let isComplete = true;
   for (const queue of queues) {
     const left = leftText(await untilEmpty(call, queue));
@@ -76,6 +76,6 @@ async function untilEmpty({ cluster, signal }: Call, { metadata: { name, namespa
     polls = left < fewest ? 0 : polls + 1;
     fewest = Math.min(fewest, left);
     if (leftText(backlog) === '' || polls === MAX_POLLS_WITHOUT_PROGRESS) return backlog;
-    await rest(processTimers, POLL_INTERVAL_MS, signal);
+    await abortableSleep(processTimers, POLL_INTERVAL_MS, signal);
   }
 }

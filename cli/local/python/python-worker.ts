@@ -70,7 +70,7 @@ export class PythonWorker {
   }
 
   /** Whether no message is queued, due or in flight. */
-  get isResting(): boolean {
+  get isIdle(): boolean {
     return this.#out.size === 0 && this.#due.length === 0 && !this.#hasQueued();
   }
 

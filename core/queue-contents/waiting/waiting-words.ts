@@ -14,8 +14,8 @@ export function numberText(count: number): string {
 export function namesText(names: readonly NameCount[], tasks: number): string {
   const others = tasks - names.reduce((sum, { count }) => sum + count, 0);
   const named = names.map(({ task, count }) => `${numberText(count)} ${task === '' ? 'without a name' : task}`);
-  const rest = named.length === 0 ? numberText(others) : `${numberText(others)} other${others === 1 ? '' : 's'}`;
-  return [...named, ...(others > 0 ? [rest] : [])].join(', ');
+  const othersText = named.length === 0 ? numberText(others) : `${numberText(others)} other${others === 1 ? '' : 's'}`;
+  return [...named, ...(others > 0 ? [othersText] : [])].join(', ');
 }
 
 /** Formats a wait: `about 24m`. A minute or more is rounded to minutes, because the estimate is no more precise. */

@@ -84,8 +84,8 @@ export class Grouping {
         this.#members[item] = this.#starts.length - 1;
         position += 1;
       }
-      const rest = (position - first) % chunk;
-      if (rest > 0) this.shortMembers.push({ nth: this.#starts.length - 1, lacking: chunk - rest });
+      const remainder = (position - first) % chunk;
+      if (remainder > 0) this.shortMembers.push({ nth: this.#starts.length - 1, lacking: chunk - remainder });
     }
   }
 

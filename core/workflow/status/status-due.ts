@@ -48,7 +48,7 @@ const writeTriggers: readonly WriteTrigger[] = [
   { is: isLetGo, pauseMs: () => 2_000 },
   { is: waitsForOthers, pauseMs: (ageMs) => between(2_000, ageMs / 3, 60_000) },
   // People who suspend a Workflow want to know when nothing runs any more.
-  { is: hasComeToRest, pauseMs: () => 2_000 },
+  { is: hasDrainedWhileSuspended, pauseMs: () => 2_000 },
   { is: hasProgressed, pauseMs: (ageMs) => between(leastPauseMs, (ageMs * 2) / 3, 5_000) },
   { is: hasHandled, pauseMs: (ageMs) => between(2_000, ageMs / 3, 60_000) },
   { is: hasReported, pauseMs: (ageMs) => between(5_000, ageMs / 3, longestPauseMs) },
@@ -152,7 +152,7 @@ function isLetGo(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   return next.total !== undefined && before.some((stop) => !now.includes(stop));
 }
 
-function hasComeToRest(shown: WorkflowStatus, next: WorkflowStatus): boolean {
+function hasDrainedWhileSuspended(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   return next.state === 'Suspended' && (shown.running ?? 0) > 0 && next.running === 0;
 }
 

@@ -1,12 +1,12 @@
 /** An incremental parser for Server-Sent Events. It returns the data of each event, and ignores comments. */
 export class EventStreamReader {
-  #rest = '';
+  #partialLine = '';
   #data: string[] = [];
 
   /** Consumes the next chunk of text, and returns the data of each event that the chunk completes. */
   take(text: string): readonly string[] {
-    const lines = (this.#rest + text).split(/\r\n|\n|\r(?!$)/);
-    this.#rest = lines.pop() ?? '';
+    const lines = (this.#partialLine + text).split(/\r\n|\n|\r(?!$)/);
+    this.#partialLine = lines.pop() ?? '';
     return lines.flatMap((line) => this.#parseLine(line));
   }
 

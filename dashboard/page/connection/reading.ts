@@ -7,7 +7,7 @@ interface PollCallbacks<Value> {
 }
 
 /** The pause after a request, as a multiple of the request's duration. */
-const REST_FACTOR = 4;
+const BACKOFF_FACTOR = 4;
 
 /**
  * Refreshes that are requested during a fetch are coalesced into one more fetch after it. So a slow server never gets
@@ -20,7 +20,7 @@ export class Reading<Value> {
   readonly #nowMs: () => number;
   #isBusy = false;
   #isAsked = false;
-  #restsUntilMs = -Infinity;
+  #nextPollAtMs = -Infinity;
 
   constructor(
     read: (signal: AbortSignal) => Promise<Value>,
@@ -42,7 +42,7 @@ export class Reading<Value> {
    * often.
    */
   renew(): void {
-    if (!this.#isBusy && this.#nowMs() >= this.#restsUntilMs) this.ask();
+    if (!this.#isBusy && this.#nowMs() >= this.#nextPollAtMs) this.ask();
   }
 
   stop(): void {
@@ -63,7 +63,7 @@ export class Reading<Value> {
         if (!isStopped()) this.#callbacks.failed(error);
       }
       const endedMs = this.#nowMs();
-      this.#restsUntilMs = endedMs + REST_FACTOR * (endedMs - beganMs);
+      this.#nextPollAtMs = endedMs + BACKOFF_FACTOR * (endedMs - beganMs);
     }
     this.#isBusy = false;
   }

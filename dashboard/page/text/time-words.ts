@@ -20,8 +20,8 @@ export function spanWords(ms: number): string {
 type Unit = readonly [ms: number, word: string];
 
 function pair(span: number, [large, largeWord]: Unit, [small, smallWord]: Unit): string {
-  const rest = Math.floor((span % large) / small);
-  return `${Math.floor(span / large)} ${largeWord}${rest === 0 ? '' : ` ${rest} ${smallWord}`}`;
+  const remainder = Math.floor((span % large) / small);
+  return `${Math.floor(span / large)} ${largeWord}${remainder === 0 ? '' : ` ${remainder} ${smallWord}`}`;
 }
 
 /** Formats how long ago something was, in its largest unit: `12 s ago`, `3 min ago`. */

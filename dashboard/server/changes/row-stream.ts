@@ -3,7 +3,7 @@
 import type { Timers } from '#core/base/timers.ts';
 import type { Caller } from '#io/kube/caller.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import { rest } from '#io/process-timers.ts';
+import { abortableSleep } from '#io/process-timers.ts';
 import type { Topic } from '../../messages.ts';
 import { type Rights, rightToSee } from '../callers/rights.ts';
 import type { ClusterRows, RowChange } from './cluster-rows.ts';
@@ -53,7 +53,7 @@ export class RowStream {
         this.#hasChanges = false;
         await this.#sendChanges();
         await this.#waitForChanges();
-        await rest(timers, mergeMs, signal);
+        await abortableSleep(timers, mergeMs, signal);
         if (!(await this.#isAllowedOn())) return;
       }
     } finally {
@@ -79,7 +79,7 @@ export class RowStream {
     if (this.#hasChanges) return;
     const quiet = new AbortController();
     const woken = new Promise<void>((resolve) => (this.#wake = resolve));
-    const due = rest(timers, Math.max(0, this.#checkAtMs - timers.nowMs()), AbortSignal.any([signal, quiet.signal]));
+    const due = abortableSleep(timers, Math.max(0, this.#checkAtMs - timers.nowMs()), AbortSignal.any([signal, quiet.signal]));
     await Promise.race([woken, due.catch(() => undefined)]);
     quiet.abort();
   }

@@ -30,7 +30,7 @@ export class MemoryBroker implements Broker {
   readonly #bells = new Set<() => void>();
   readonly #obeying = new Set<ObeyingWorker>();
   /** Until when each pod is cordoned. */
-  readonly #restingUntilMs = new Map<string, number>();
+  readonly #cordonedUntilMs = new Map<string, number>();
   readonly #revoked = new Set<string>();
   readonly #nowMs: () => number;
 
@@ -145,12 +145,12 @@ export class MemoryBroker implements Broker {
   }
 
   rest(podUids: readonly string[], forMs: number): Promise<void> {
-    for (const uid of podUids) this.#restingUntilMs.set(uid, this.#nowMs() + forMs);
+    for (const uid of podUids) this.#cordonedUntilMs.set(uid, this.#nowMs() + forMs);
     return Promise.resolve();
   }
 
   resume(podUids: readonly string[]): Promise<void> {
-    for (const uid of podUids) this.#restingUntilMs.delete(uid);
+    for (const uid of podUids) this.#cordonedUntilMs.delete(uid);
     this.#ring();
     return Promise.resolve();
   }
@@ -169,8 +169,8 @@ export class MemoryBroker implements Broker {
   }
 
   /** The remaining time of a pod's cordon. 0 if it may claim messages. */
-  restMsOf(podUid: string): number {
-    return Math.max(0, (this.#restingUntilMs.get(podUid) ?? 0) - this.#nowMs());
+  cordonMsOf(podUid: string): number {
+    return Math.max(0, (this.#cordonedUntilMs.get(podUid) ?? 0) - this.#nowMs());
   }
 
   /** Counts a new worker process of the pod and returns its number. */

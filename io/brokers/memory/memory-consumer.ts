@@ -40,7 +40,7 @@ export class MemoryConsumer implements Consumer {
   claim(most: number, atWork = 0): Promise<readonly Delivery[]> {
     const { broker, podUid } = this.#options;
     const queues = this.#queues;
-    this.isResting = broker.restMsOf(podUid) > 0;
+    this.isResting = broker.cordonMsOf(podUid) > 0;
     if (this.isResting) return Promise.resolve([]);
     const rotated = [...queues.slice(this.#firstQueueIndex), ...queues.slice(0, this.#firstQueueIndex)];
     const inOrder = broker.traffic.inOrder(rotated, () => processTimers.chance());

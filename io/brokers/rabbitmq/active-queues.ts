@@ -167,7 +167,7 @@ export class ActiveQueues {
   /** Queries Redis, because a worker without a free slot makes no claim from which it would learn of a cordon. */
   async #isCordoned(): Promise<boolean> {
     const { client, podUid } = this.#options;
-    return (await answered(client.exists(this.#keys.rest(podUid)))) === 1;
+    return (await answered(client.exists(this.#keys.cordon(podUid)))) === 1;
   }
 
   /** Reads the queue arguments that the operator has stored for each TaskQueue. */

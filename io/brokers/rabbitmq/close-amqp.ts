@@ -1,6 +1,6 @@
 // Closes an AMQP connection or channel with a timeout. amqplib's own promise never settles if the connection breaks
 // before the server replies.
-import { processTimers, rest } from '../../process-timers.ts';
+import { processTimers, abortableSleep } from '../../process-timers.ts';
 
 const CLOSE_WITHIN_MS = 3_000;
 
@@ -16,7 +16,7 @@ export async function closeAmqp(open: Closable): Promise<boolean> {
   const gone = new Promise<void>((resolve) => open.once('close', resolve));
   // `close` rejects if it was already closed.
   const closed = open.close().catch(() => undefined);
-  const late = rest(processTimers, CLOSE_WITHIN_MS, end.signal);
+  const late = abortableSleep(processTimers, CLOSE_WITHIN_MS, end.signal);
   const isClosed = await Promise.race([gone.then(() => true), closed.then(() => true), late.then(() => false)]);
   end.abort();
   return isClosed;

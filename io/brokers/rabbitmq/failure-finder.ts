@@ -1,7 +1,7 @@
 // The health check of a RabbitMQ transport. It probes the server with a passive queue declaration, and also reports a
 // server that blocks publishers.
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
-import { processTimers, rest } from '../../process-timers.ts';
+import { processTimers, abortableSleep } from '../../process-timers.ts';
 import type { ServerFailure } from '../../server-failure.ts';
 import { ConnectionBlocked, describeAmqpFailure } from './amqp-failure.ts';
 import type { LiveConnection } from './live-connection.ts';
@@ -28,7 +28,7 @@ export function failureFinder(
     // Concurrent checks share the probe that is in progress.
     asked ??= ask().finally(() => (asked = undefined));
     const end = new AbortController();
-    const late = rest(processTimers, ANSWER_WITHIN_MS, end.signal).then(() => Promise.reject(new Error('timeout')));
+    const late = abortableSleep(processTimers, ANSWER_WITHIN_MS, end.signal).then(() => Promise.reject(new Error('timeout')));
     try {
       await Promise.race([asked, late]);
     } catch (error) {

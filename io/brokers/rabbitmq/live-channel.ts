@@ -2,7 +2,7 @@
 // check for a missing queue, while the connection stays open.
 import type { ConfirmChannel } from 'amqplib';
 import { backoffMs } from '#core/base/backoff.ts';
-import { processTimers, rest } from '../../process-timers.ts';
+import { processTimers, abortableSleep } from '../../process-timers.ts';
 import { closeAmqp } from './close-amqp.ts';
 import type { LiveConnection } from './live-connection.ts';
 
@@ -75,7 +75,7 @@ export class LiveChannel {
       } catch {
         // The connection reports why it is broken, and `setup` may report what it could not do.
       }
-      await rest(processTimers, backoffMs(BACKOFF, failures, processTimers.chance()), end).catch(() => undefined);
+      await abortableSleep(processTimers, backoffMs(BACKOFF, failures, processTimers.chance()), end).catch(() => undefined);
     }
   }
 }

@@ -3,7 +3,7 @@
 import type { ChannelModel } from 'amqplib';
 import { backoffMs } from '#core/base/backoff.ts';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
-import { rest, processTimers } from '../../process-timers.ts';
+import { abortableSleep, processTimers } from '../../process-timers.ts';
 import { describeAmqpFailure } from './amqp-failure.ts';
 import { closeAmqp } from './close-amqp.ts';
 
@@ -72,7 +72,7 @@ export class LiveConnection {
       }
       failures += 1;
       const waitMs = backoffMs(BACKOFF, failures, processTimers.chance());
-      await rest(processTimers, waitMs, this.#end.signal).catch(() => undefined);
+      await abortableSleep(processTimers, waitMs, this.#end.signal).catch(() => undefined);
     }
     this.#attempt.reject(this.#end.signal.reason);
   }

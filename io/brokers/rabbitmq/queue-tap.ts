@@ -4,7 +4,7 @@
 import type { Channel, ConsumeMessage, GetMessage } from 'amqplib';
 import { ChurnMap } from '#core/base/churn-map.ts';
 import { markedAsSentAnew, sentAnewHeader, textFromAmqp } from '#core/celery/amqp-message.ts';
-import { processTimers, rest } from '../../process-timers.ts';
+import { processTimers, abortableSleep } from '../../process-timers.ts';
 import { isMissing, isSingleActiveRefusal } from './amqp-failure.ts';
 import { LiveChannel } from './live-channel.ts';
 import type { LiveConnection } from './live-connection.ts';
@@ -221,7 +221,7 @@ export class QueueTap {
       } catch {
         // The queue is missing, or the connection has broken, which reports that itself.
       }
-      await rest(processTimers, TRY_AGAIN_MS, signal).catch(() => undefined);
+      await abortableSleep(processTimers, TRY_AGAIN_MS, signal).catch(() => undefined);
     }
   }
 

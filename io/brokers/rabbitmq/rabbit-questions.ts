@@ -11,7 +11,7 @@ import {
   type ControlReply,
   type ControlRequest,
 } from '#core/celery/control-message.ts';
-import { processTimers, rest } from '../../process-timers.ts';
+import { processTimers, abortableSleep } from '../../process-timers.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import type { AsksWorkers, WorkerQuestion, WorkerReplies } from '../worker-replies.ts';
 import type { AmqpClosable, AmqpTransport } from './amqp-transport.ts';
@@ -114,7 +114,7 @@ export class RabbitQuestions implements AsksWorkers {
     const blocked = this.#transport.blockedBecause;
     if (blocked !== undefined) throw new BrokerUnavailable(`RabbitMQ takes no messages now: ${blocked}`);
     const end = new AbortController();
-    const late = rest(processTimers, CONNECT_WITHIN_MS, end.signal).catch(() => undefined);
+    const late = abortableSleep(processTimers, CONNECT_WITHIN_MS, end.signal).catch(() => undefined);
     const channel = await Promise.race([this.#channel.promise, late]);
     end.abort();
     if (channel === undefined) throw new BrokerUnavailable('there is no connection for remote control');
@@ -137,7 +137,7 @@ export class RabbitQuestions implements AsksWorkers {
         return !tickets.every((ticket) => this.#replies.get(ticket)?.some(({ nodename }) => nodename === name));
       });
       if (passedMs >= ANSWER_WITHIN_MS || (silent.length === 0 && passedMs >= ANSWER_AT_LEAST_MS)) return silent;
-      await rest(processTimers, POLL_INTERVAL_MS, new AbortController().signal);
+      await abortableSleep(processTimers, POLL_INTERVAL_MS, new AbortController().signal);
     }
   }
 }

@@ -196,12 +196,12 @@ export class RedisBroker implements Broker {
   }
 
   async rest(podUids: readonly string[], forMs: number): Promise<void> {
-    const writes = podUids.map((uid) => ['SET', this.#keys.rest(uid), '1', 'PX', forMs] as const);
+    const writes = podUids.map((uid) => ['SET', this.#keys.cordon(uid), '1', 'PX', forMs] as const);
     if (writes.length > 0) await answered(writeBounded(this.#client, writes));
   }
 
   async resume(podUids: readonly string[]): Promise<void> {
-    if (podUids.length > 0) await answered(this.#client.del(...podUids.map((uid) => this.#keys.rest(uid))));
+    if (podUids.length > 0) await answered(this.#client.del(...podUids.map((uid) => this.#keys.cordon(uid))));
   }
 
   setRules(rules: ReadonlyMap<string, TrafficRules | undefined>): Promise<void> {

@@ -199,7 +199,7 @@ class ConsumerOnRedis implements RedisConsumer {
   };
 
   awaitWork(signal: AbortSignal): Promise<void> {
-    if (this.isResting || this.#isPassedOver) return this.#wake.waitAtRest(signal);
+    if (this.isResting || this.#isPassedOver) return this.#wake.waitPassively(signal);
     const shut = [...this.left].filter(([, { count }]) => count === 0);
     return this.#wake.wait(signal, new Map(shut.map(([queue, { againMs }]) => [queue, againMs])), this.againMs);
   }

@@ -59,9 +59,9 @@ export class RedisSettlements {
   async perform(given: readonly Settlement[]): Promise<void> {
     const { results, courier } = this.#options;
     const isOneCall = courier === undefined && 'db' in results;
-    const rest = isOneCall ? given : await this.#storeRetries(given);
-    const kept = await courier?.send(rest.flatMap(({ publications }) => publications));
-    const batch = kept === undefined ? rest : rest.map((each) => onlyKept(each, kept));
+    const remaining = isOneCall ? given : await this.#storeRetries(given);
+    const kept = await courier?.send(remaining.flatMap(({ publications }) => publications));
+    const batch = kept === undefined ? remaining : remaining.map((each) => onlyKept(each, kept));
     if ('db' in results) return this.#call(batch, { ...results, isHere: true });
     const writes = batch.flatMap((each) => each.results);
     const unsent = batch.map((each) => ({ ...each, publications: this.#undone(each.publications) }));

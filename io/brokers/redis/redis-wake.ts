@@ -2,7 +2,7 @@
 // Arpeggio's publishers push; `BLMOVE list list RIGHT RIGHT`, which waits for a first element and leaves the list
 // unchanged; and a poll every second. None of them is repeated while the worker is busy.
 import type { Redis } from 'ioredis';
-import { processTimers, rest } from '../../process-timers.ts';
+import { processTimers, abortableSleep } from '../../process-timers.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import type { QueueLists } from './queue-lists.ts';
 
@@ -12,7 +12,7 @@ const BLOCK_SECONDS = 5;
 const POLL_INTERVAL_MS = 1_000;
 const AFTER_A_BREAK_MS = 500;
 /** How soon a cordoned worker tries again, in case it may claim messages after all. */
-const REST_MS = 250;
+const CORDONED_POLL_MS = 250;
 
 /** Queues from which this worker may not claim now, each with the milliseconds until the next poll. */
 export type ShutQueues = ReadonlyMap<string, number>;
@@ -96,8 +96,8 @@ export class RedisWake {
   }
 
   /** Waits briefly without watching the wake-up list, which is meant for workers that may claim the messages. */
-  async waitAtRest(signal: AbortSignal): Promise<void> {
-    await rest(processTimers, REST_MS, signal).catch(() => undefined);
+  async waitPassively(signal: AbortSignal): Promise<void> {
+    await abortableSleep(processTimers, CORDONED_POLL_MS, signal).catch(() => undefined);
   }
 
   close(): void {
@@ -130,7 +130,7 @@ export class RedisWake {
     const { client, keys, lists, podUid } = this.#options;
     const watched = lists.listsOfAll(this.#open());
     try {
-      if ((await client.exists(...watched, keys.rest(podUid))) > 0) this.#wake?.();
+      if ((await client.exists(...watched, keys.cordon(podUid))) > 0) this.#wake?.();
     } catch {
       // The next claim reports the error.
       this.#wake?.();

@@ -96,7 +96,7 @@ export class CanvasIntake {
     if (waiting.length < most || !isTight(this.#bounds.get(key), capacity)) this.#bounds.delete(key);
     if (waiting.length === 0) return this.#awaitMessage(pass, capacity);
     if (taken.includes('Waits')) return { requeueAfterMs: pollIntervalMs };
-    return { requeueAfterMs: makesObjects(queue, capacity) ? 0 : restAfter(waiting.length) };
+    return { requeueAfterMs: makesObjects(queue, capacity) ? 0 : delayAfterBatchMs(waiting.length) };
   }
 
   #awaitMessage(pass: Pass, capacity: CanvasQueueCapacity): Requeue | undefined {
@@ -113,7 +113,7 @@ export class CanvasIntake {
     const taken = await this.#take(await Promise.all(found.map((each) => each.open())), pass, capacity);
     if (taken.includes('NoRoom')) return { requeueAfterMs: blockedForMs };
     if (taken.includes('Waits')) return { requeueAfterMs: pollIntervalMs };
-    const requeueAfterMs = found.length > 0 ? 0 : inner.restMs;
+    const requeueAfterMs = found.length > 0 ? 0 : inner.pauseMs;
     return requeueAfterMs === undefined ? this.#pollIfNotEmpty(pass) : { requeueAfterMs };
   }
 
@@ -149,7 +149,7 @@ export class CanvasIntake {
  * The delay before the next batch. There is none after a single canvas, whose sender may wait for its result before
  * sending the next, and none after a full batch.
  */
-function restAfter(taken: number): number {
+function delayAfterBatchMs(taken: number): number {
   return taken === 1 || taken === MOST_CANVASES ? 0 : gatherMs;
 }
 

@@ -16,8 +16,8 @@ import { sendingRunsOf } from './sending-runs.ts';
  * A search pauses for this multiple of the time that it took, so all searches use at most a fifth of the operator's
  * time.
  */
-const restFactor = 4;
-const longestRestMs = 10_000;
+const pauseFactor = 4;
+const maxPauseMs = 10_000;
 /** The fraction of the operator's memory that all searches together may use. */
 const memoryFraction = 1 / 16;
 
@@ -64,7 +64,7 @@ export class InnerCanvases {
   }
 
   /** How long until the search may continue. Undefined if there is nothing more to read now. */
-  get restMs(): number | undefined {
+  get pauseMs(): number | undefined {
     return this.#state === 'More' ? Math.max(0, this.#dueMs - this.#deps.timers.nowMs()) : undefined;
   }
 
@@ -76,7 +76,7 @@ export class InnerCanvases {
     const { timers } = this.#deps;
     const beganMs = timers.nowMs();
     const chosen = this.#choose(queue, most);
-    this.#dueMs = Math.max(this.#dueMs, timers.nowMs() + (timers.nowMs() - beganMs) * restFactor);
+    this.#dueMs = Math.max(this.#dueMs, timers.nowMs() + (timers.nowMs() - beganMs) * pauseFactor);
     return chosen;
   }
 
@@ -128,7 +128,7 @@ export class InnerCanvases {
     if (page.messages.length > 0 && !(wasSure && this.#knowsAllRuns(queue))) this.#wasUnsure = true;
     this.#state = stateAfter(page.messages.length > 0, hasMemory, page.isWorn === true);
     const busy = [...this.#all.values()].filter((each) => each.#state === 'More').length;
-    this.#dueMs = timers.nowMs() + Math.min(longestRestMs, (timers.nowMs() - beganMs) * restFactor * busy);
+    this.#dueMs = timers.nowMs() + Math.min(maxPauseMs, (timers.nowMs() - beganMs) * pauseFactor * busy);
   }
 
   #judge(message: FoundMessage, { metadata: { namespace, name } }: TaskQueue): void {

@@ -17,7 +17,7 @@ import { ScheduleReadings } from './schedule-readings.ts';
 import { recordSkips, scheduleStatus } from './schedule-status.ts';
 
 /** Maximum delay until the next reconcile. A Node timer that is set for more than 24 days fires immediately. */
-const longestRestMs = 7 * 86_400_000;
+const maxRequeueDelayMs = 7 * 86_400_000;
 const refusedAgainMs = 15_000;
 /**
  * Maximum number of Workflows deleted in one reconcile, so that a lowered history limit does not delay other schedules.
@@ -59,7 +59,7 @@ export class CronWorkflowController implements Controller {
       const { uid, resourceVersion } = metadata;
       await deleteObject(this.#deps.client, resources.workflows, metadata, { uid, resourceVersion });
     }
-    return { requeueAfterMs: Math.min(decision.wakeAtMs - nowMs(), longestRestMs) };
+    return { requeueAfterMs: Math.min(decision.wakeAtMs - nowMs(), maxRequeueDelayMs) };
   }
 
   async #decideAndCreate(schedule: CronWorkflow, runs: OwnedRuns): Promise<ScheduleDecision> {

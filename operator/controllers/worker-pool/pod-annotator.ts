@@ -9,7 +9,7 @@ import type { ControllerDeps } from '../controller-deps.ts';
  * How long no patch is tried in a namespace after one was rejected. A busy pool would otherwise try many times a
  * second.
  */
-const refusedRestMs = 60_000;
+const rejectionBackoffMs = 60_000;
 
 type Deps = Pick<ControllerDeps, 'client' | 'reflectors' | 'log' | 'nowMs'>;
 
@@ -31,7 +31,7 @@ export class PodAnnotator {
   async annotate(pod: Pod, annotations: AnnotationPatch): Promise<void> {
     const { client, reflectors, log, nowMs } = this.#deps;
     const { namespace = '' } = pod.metadata;
-    if (nowMs() - (this.#refusedAtMs.get(namespace) ?? -Infinity) < refusedRestMs) return;
+    if (nowMs() - (this.#refusedAtMs.get(namespace) ?? -Infinity) < rejectionBackoffMs) return;
     try {
       const annotated = await annotateObject(client, resources.pods, pod, annotations);
       if (annotated !== undefined) reflectors.pods.adopt(annotated);

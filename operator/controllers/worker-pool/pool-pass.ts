@@ -15,7 +15,7 @@ export interface PoolPass {
   /** Why the pool still has more pods than it needs. */
   readonly waitsFor?: ScaleInWait;
   /** Whether some pods are cordoned: they take no more tasks because they are to be removed. */
-  readonly hasResting: boolean;
+  readonly hasCordonedPods: boolean;
   /** The Deployment after this reconcile. */
   readonly deployment?: Deployment;
   readonly podStart?: PodStart;

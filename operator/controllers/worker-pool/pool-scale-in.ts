@@ -12,7 +12,7 @@ import type { PoolObservation } from './pool-observation.ts';
  * How long a cordon lasts unless the operator renews it. If the operator dies, the workers therefore soon take tasks
  * again.
  */
-const restForMs = 30_000;
+const cordonTtlMs = 30_000;
 const renewBelowMs = 20_000;
 /** How often a pool with cordoned pods is reconciled, to renew the cordons or repeat a command that was missed. */
 export const cordonPollIntervalMs = 5_000;
@@ -50,8 +50,8 @@ export class PoolScaleIn {
     for (const { uid, restMs } of workers) if (restMs === 0) this.#resumed.delete(uid);
     const pods = workers.map((pod) => (this.#resumed.has(pod.uid) ? { ...pod, isResting: false } : pod));
     const plan = planScaleIn(pods, { replicas, wanted, most });
-    const resting = plan.resting.filter((uid) => !this.#resumed.has(uid));
-    await this.#syncCordons(connection.connection, workers, new Set(resting));
+    const cordoned = plan.resting.filter((uid) => !this.#resumed.has(uid));
+    await this.#syncCordons(connection.connection, workers, new Set(cordoned));
     await this.#mark(workers, plan.costs);
     return plan;
   }
@@ -63,16 +63,16 @@ export class PoolScaleIn {
   async #syncCordons(
     { broker, ref }: OpenConnection,
     workers: readonly WorkerPod[],
-    resting: ReadonlySet<string>,
+    cordoned: ReadonlySet<string>,
   ): Promise<void> {
-    const toRest = workers.filter(({ uid, restMs }) => resting.has(uid) && restMs < renewBelowMs);
-    const toResume = workers.filter(({ uid, restMs }) => !resting.has(uid) && restMs > 0);
+    const toCordon = workers.filter(({ uid, restMs }) => cordoned.has(uid) && restMs < renewBelowMs);
+    const toResume = workers.filter(({ uid, restMs }) => !cordoned.has(uid) && restMs > 0);
     for (const { uid } of toResume) this.#resumed.add(uid);
     try {
-      if (toRest.length > 0) {
+      if (toCordon.length > 0) {
         await broker.rest(
-          toRest.map(({ uid }) => uid),
-          restForMs,
+          toCordon.map(({ uid }) => uid),
+          cordonTtlMs,
         );
       }
       if (toResume.length > 0) await broker.resume(toResume.map(({ uid }) => uid));

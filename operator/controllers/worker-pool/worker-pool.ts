@@ -132,7 +132,7 @@ export class WorkerPoolController implements Controller {
       spec,
       verdict,
       replicas,
-      hasResting: resting.length > 0,
+      hasCordonedPods: resting.length > 0,
       image: this.#imageOf(pool),
       ...(deployment === undefined ? {} : { deployment }),
       ...defined({ problem, waitsFor, podStart, ahead: state.ahead.status }),
@@ -264,12 +264,12 @@ function delayAfterResizeMs({ seen }: PoolPass): number {
 }
 
 /** The delays after which the pool must be reconciled even if nothing changes. */
-function waitsOf({ verdict, problem, hasResting }: PoolPass, nowMs: number): readonly number[] {
+function waitsOf({ verdict, problem, hasCordonedPods }: PoolPass, nowMs: number): readonly number[] {
   const { recheckAtMs } = verdict;
   return [
     ...(recheckAtMs === undefined ? [] : [recheckAtMs - nowMs]),
     ...(problem === undefined ? [] : [mendedAfterMs]),
-    ...(hasResting ? [cordonPollIntervalMs] : []),
+    ...(hasCordonedPods ? [cordonPollIntervalMs] : []),
   ];
 }
 

@@ -47,12 +47,12 @@ const passing = [
 /**
  * State slots for each millisecond of delay: the status of a run with 10,000 slots is computed at most every 100 ms.
  */
-const slotsPerRestMs = 100;
+const slotsPerDelayMs = 100;
 
 /**
  * All CanvasRuns together get 50 status updates a second, apart from their first and last. None waits more than 10 s.
  */
-const objectlessRest = { msPerRun: 20, mostMs: 10_000 };
+const canvasRunThrottle = { msPerRun: 20, mostMs: 10_000 };
 
 type WriterDeps = Pick<ControllerDeps, 'client' | 'reflectors' | 'objectless' | 'nowMs' | 'telemetry'>;
 
@@ -100,8 +100,8 @@ export class WorkflowStatusWriter {
     const pauseMs = reportDueMs(workflow.status, next);
     if (pauseMs === undefined || due.write === 'Now') return due;
     const nowMs = this.#deps.nowMs();
-    const restMs = pauseMs - (nowMs - (this.#writtenAtMs.get(uid) ?? 0));
-    const waitMs = restMs > 0 ? restMs : this.#progressRateLimiter.waitMs(uid, nowMs);
+    const remainingMs = pauseMs - (nowMs - (this.#writtenAtMs.get(uid) ?? 0));
+    const waitMs = remainingMs > 0 ? remainingMs : this.#progressRateLimiter.waitMs(uid, nowMs);
     if (waitMs === 0) return { write: 'Now' };
     return { write: 'Later', afterMs: due.write === 'Later' ? Math.min(due.afterMs, waitMs) : waitMs };
   }
@@ -120,20 +120,20 @@ export class WorkflowStatusWriter {
    * How long to delay computing the status. Either it could not be written yet, or it was just computed and the run has
    * so many state slots that computing it every time would cost as much as driving the run.
    */
-  restMs(uid: string, slots: number): number {
+  computeDelayMs(uid: string, slots: number): number {
     const nowMs = this.#deps.nowMs();
     const unwrittenMs = leastPauseMs - (nowMs - (this.#writtenAtMs.get(uid) ?? 0));
-    const uncomputedMs = Math.min(leastPauseMs, slots / slotsPerRestMs) - (nowMs - (this.#computedAtMs.get(uid) ?? 0));
+    const uncomputedMs = Math.min(leastPauseMs, slots / slotsPerDelayMs) - (nowMs - (this.#computedAtMs.get(uid) ?? 0));
     return Math.max(0, unwrittenMs, Math.ceil(uncomputedMs));
   }
 
   /** The additional delay for a CanvasRun, which grows with the number of live CanvasRuns. */
-  crowdedRestMs(workflow: Workflow): number {
+  canvasRunDelayMs(workflow: Workflow): number {
     if (!isObjectless(workflow)) return 0;
     const { objectless, nowMs } = this.#deps;
     const { uid } = workflow.metadata;
-    const restMs = Math.min(objectlessRest.mostMs, objectless.size * objectlessRest.msPerRun);
-    return restMs - (nowMs() - Math.max(this.#writtenAtMs.get(uid) ?? 0, this.#computedAtMs.get(uid) ?? 0));
+    const intervalMs = Math.min(canvasRunThrottle.mostMs, objectless.size * canvasRunThrottle.msPerRun);
+    return intervalMs - (nowMs() - Math.max(this.#writtenAtMs.get(uid) ?? 0, this.#computedAtMs.get(uid) ?? 0));
   }
 
   /**

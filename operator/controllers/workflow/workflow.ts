@@ -188,8 +188,8 @@ export class WorkflowController implements Controller {
     if (await this.#recordRound(key, workflow, driver)) return undefined;
     const slots = driver.run.view.state.slots.length / slotBytes;
     const { writer } = this.#deps;
-    const restMs = Math.max(writer.restMs(runUidOf(workflow), slots), writer.crowdedRestMs(workflow));
-    if (restMs > 0 && driver.isGoingOn) return { requeueAfterMs: restMs };
+    const delayMs = Math.max(writer.computeDelayMs(runUidOf(workflow), slots), writer.canvasRunDelayMs(workflow));
+    if (delayMs > 0 && driver.isGoingOn) return { requeueAfterMs: delayMs };
     const status = this.#statusOf(key, workflow, driver);
     if (status.finishedAt !== undefined) {
       if (!hasEnded(driver)) return undefined;

@@ -2,7 +2,7 @@
 // It periodically renews the serving certificate, updates the APIService, and reloads the front proxy's CA.
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import { processTimers, rest } from '#io/process-timers.ts';
+import { processTimers, abortableSleep } from '#io/process-timers.ts';
 import { readFrontProxy, type FrontProxy } from '../callers/front-proxy.ts';
 import type { DataApiConfig } from '../config.ts';
 import type { ApiServer } from '../serving/server.ts';
@@ -98,7 +98,7 @@ function isSame(one: unknown, other: unknown): boolean {
 }
 
 function hasRested(ms: number, signal: AbortSignal): Promise<boolean> {
-  return rest(processTimers, ms, signal).then(
+  return abortableSleep(processTimers, ms, signal).then(
     () => true,
     () => false,
   );

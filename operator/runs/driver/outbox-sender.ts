@@ -30,7 +30,7 @@ export class OutboxSender {
   #error: RunError | undefined;
   #sending: Promise<void> = Promise.resolve();
   #isBusy = false;
-  #stopResting: (() => void) | undefined;
+  #cancelBackoff: (() => void) | undefined;
   #retryMs = shortestRetryMs;
   #isAskedAgain = false;
   /** The call that the sender waits for, and the function that ends this wait. */
@@ -54,7 +54,7 @@ export class OutboxSender {
    * store has just acknowledged a change, so the run in memory matches the store.
    */
   send({ wasWritten }: { readonly wasWritten: boolean }): void {
-    if (this.#driver.run.outbox.isEmpty || this.#stopResting !== undefined || !this.#mayGoOn) return;
+    if (this.#driver.run.outbox.isEmpty || this.#cancelBackoff !== undefined || !this.#mayGoOn) return;
     if (!this.#isBusy) {
       this.#sending = this.#empty(wasWritten);
       return;
@@ -66,7 +66,7 @@ export class OutboxSender {
   /** Stops after the call that is under way. */
   close(): void {
     this.#isClosed = true;
-    this.#stopResting?.();
+    this.#cancelBackoff?.();
   }
 
   /** Resolves when nothing is under way. */
@@ -228,9 +228,9 @@ export class OutboxSender {
     const why = reason === 'OperatorError' ? message : `the run's messages wait until their broker takes them`;
     const fields = { workflow: this.#driver.run.key.uid, retryMs: this.#retryMs };
     log.warn({ ...fields, error: errorText(error) }, why);
-    this.#stopResting?.();
-    this.#stopResting = clock.after(this.#retryMs, () => {
-      this.#stopResting = undefined;
+    this.#cancelBackoff?.();
+    this.#cancelBackoff = clock.after(this.#retryMs, () => {
+      this.#cancelBackoff = undefined;
       this.send({ wasWritten: false });
     });
     this.#retryMs = Math.min(longestRetryMs, this.#retryMs * 2);

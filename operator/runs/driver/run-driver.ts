@@ -195,7 +195,7 @@ export class RunDriver {
       while (this.#mayGoOn()) {
         this.#scheduled = false;
         await this.#runPass();
-        if (this.#pace.rests(this.run.view.state.slots.length / slotBytes)) break;
+        if (this.#pace.endPass(this.run.view.state.slots.length / slotBytes)) break;
       }
       if (!this.#mustStoreEnds || (await this.run.givenEnds.store())) await this.#conclude();
       if (this.isGoingOn) await this.#alarm.attend();

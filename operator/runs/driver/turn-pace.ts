@@ -3,10 +3,10 @@
 import type { Clock } from '../ports/run-ports.ts';
 import { fullPass, shortPass, type PassSize } from '../run/turn.ts';
 
-const slotsPerRestMs = 5_000;
-const longestRestMs = 20;
+const slotsPerPauseMs = 5_000;
+const maxPauseMs = 20;
 /** With longer pauses between short passes, a wide run could not keep one fast worker busy. */
-const longestShortRestMs = 10;
+const maxShortPassPauseMs = 10;
 /**
  * Maximum time without a pause. Status and timers are handled only in pauses, and a run whose results arrive faster
  * than it records them would otherwise have none.
@@ -52,19 +52,19 @@ export class PassPacer {
       this.#begunAtMs = this.#clock.nowMs();
       pass();
     };
-    const restMs = this.#notBeforeMs - this.#clock.nowMs();
+    const pauseMs = this.#notBeforeMs - this.#clock.nowMs();
     // If the clock was set back, the pause would be too long, so it is skipped.
-    if (restMs > 0 && restMs <= longestRestMs) this.#clock.after(restMs, work);
+    if (pauseMs > 0 && pauseMs <= maxPauseMs) this.#clock.after(pauseMs, work);
     else this.#clock.soon(work);
   }
 
   /** Records that a pass has ended, and returns whether the run must pause now. */
-  rests(slots: number): boolean {
-    const restMs = Math.min(longestRestMs, Math.floor(slots / slotsPerRestMs));
+  endPass(slots: number): boolean {
+    const pauseMs = Math.min(maxPauseMs, Math.floor(slots / slotsPerPauseMs));
     const nowMs = this.#clock.nowMs();
-    this.#isWide = restMs > 0;
+    this.#isWide = pauseMs > 0;
     if (!this.#isWide) this.#narrow.lastMs = nowMs;
-    this.#notBeforeMs = nowMs + (this.size === shortPass ? Math.min(restMs, longestShortRestMs) : restMs);
+    this.#notBeforeMs = nowMs + (this.size === shortPass ? Math.min(pauseMs, maxShortPassPauseMs) : pauseMs);
     return this.#isWide || nowMs - this.#begunAtMs >= longestWorkMs;
   }
 }

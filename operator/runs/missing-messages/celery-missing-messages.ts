@@ -23,7 +23,7 @@ const patienceMs = 5_000;
 const minRecheckIntervalMs = 5_000;
 const maxRecheckIntervalMs = 60_000;
 /** A search is followed by a pause of nine times its duration, so searching takes at most a tenth of the time. */
-const restFactor = 9;
+const pauseFactor = 9;
 /** A task may have begun up to this long before the operator receives its STARTED. */
 const hearingMs = 8_000;
 
@@ -50,7 +50,7 @@ export class CeleryMissingMessages {
   #workers: Workers | undefined;
   /** How long the workers took to reply the last time. */
   #censusMs = 0;
-  #restUntilMs = 0;
+  #pausedUntilMs = 0;
   #isErrorLogged = false;
 
   constructor(ports: Ports, questions: BrokerQuestions) {
@@ -77,14 +77,14 @@ export class CeleryMissingMessages {
     const nowMs = clock.nowMs();
     this.#hearingSinceMs ??= nowMs;
     this.#forgetOthers(silent);
-    if (nowMs < this.#restUntilMs) return [];
+    if (nowMs < this.#pausedUntilMs) return [];
     const due = silent.filter((each) => this.#isDue(each, nowMs));
     if (due.length === 0) return [];
     try {
       return await this.#missing(due, nowMs);
     } finally {
       const endedMs = clock.nowMs();
-      this.#restUntilMs = endedMs + (endedMs - nowMs) * restFactor;
+      this.#pausedUntilMs = endedMs + (endedMs - nowMs) * pauseFactor;
     }
   }
 

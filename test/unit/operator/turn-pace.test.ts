@@ -16,7 +16,7 @@ test.each([
   const beganMs = clock.nowMs();
   pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
   await settle(2);
-  expect(pace.rests(slots)).toBe(restMs > 0);
+  expect(pace.endPass(slots)).toBe(restMs > 0);
   pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
   await settle(2);
   await clock.turn(30);
@@ -29,23 +29,23 @@ test('a narrow run that always has more to do pauses once a second, so that its 
   pace.begin(() => undefined);
   await settle(2);
   await clock.turn(999);
-  expect(pace.rests(1_500)).toBe(false);
+  expect(pace.endPass(1_500)).toBe(false);
   await clock.turn(1);
-  expect(pace.rests(1_500)).toBe(true);
+  expect(pace.endPass(1_500)).toBe(true);
   pace.begin(() => undefined);
   await settle(2);
-  expect(pace.rests(1_500)).toBe(false);
+  expect(pace.endPass(1_500)).toBe(false);
 });
 
 test('a wide run takes short turns with short pauses while a narrow run is active, and only then', async () => {
   const shared = { clock: new HandClock(), narrowRunActivity: new NarrowRunActivity() };
   const { clock } = shared;
   const [wide, narrow] = [new PassPacer(shared), new PassPacer(shared)];
-  wide.rests(100_000);
+  wide.endPass(100_000);
   expect(wide.size).toBe(fullPass);
-  narrow.rests(10);
+  narrow.endPass(10);
   expect([wide.size, narrow.size]).toEqual([shortPass, fullPass]);
-  wide.rests(100_000);
+  wide.endPass(100_000);
   const beganMs = clock.nowMs();
   let restedMs = 0;
   wide.begin(() => (restedMs = clock.nowMs() - beganMs));

@@ -227,7 +227,7 @@ export class SimulatedWorker {
     const { podUid, prefetch, canRest = true } = this.settings;
     const { broker: redis, chance, looks } = this.#around;
     this.#handBackUnknown();
-    if (canRest && redis.data.broker.restMsOf(podUid) > 0) return [];
+    if (canRest && redis.data.broker.cordonMsOf(podUid) > 0) return [];
     // An idle look changes nothing and need not be remembered.
     if (this.settings.queues.every((queue) => redis.data.broker.count(queue) === 0)) return [];
     const queues = redis.data.broker.traffic.inOrder(this.settings.queues, () => chance.next());

@@ -272,7 +272,7 @@ export class PoolWorld implements PoolPorts {
     const waiting = new Map(queues.map((queue) => [queue, broker.data.broker.count(queue)]));
     const leases = [this.cluster, this.#beside].flatMap((each) => each?.leases(podUids) ?? []);
     const { broker: books } = broker.data;
-    const resting = new Map(podUids.map((uid) => [uid, books.restMsOf(uid)] as const).filter(([, ms]) => ms > 0));
+    const resting = new Map(podUids.map((uid) => [uid, books.cordonMsOf(uid)] as const).filter(([, ms]) => ms > 0));
     const taken = takenOf(await books.heldTags());
     const unknown = broker.data.inquiries.asked;
     const rules = books.traffic.stored();

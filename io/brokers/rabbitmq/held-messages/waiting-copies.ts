@@ -1,7 +1,7 @@
 // Holds redelivered messages whose task another worker is still running (the verdict `Held`). They must not run, but
 // cannot be dropped either, because they are the only copy if that worker dies. Each is rechecked after a short delay,
 // or requeued.
-import { processTimers, rest } from '../../../process-timers.ts';
+import { processTimers, abortableSleep } from '../../../process-timers.ts';
 
 const ASK_AGAIN_MS = 500;
 /** A worker that has not rechecked a copy by then is full or cordoned. Another worker may have a free slot. */
@@ -42,7 +42,7 @@ export class WaitingCopies<Message> {
   async untilDue(signal: AbortSignal): Promise<void> {
     const [first] = this.#waiting.values();
     const ms = Math.max(0, (first?.dueMs ?? 0) - processTimers.nowMs());
-    await rest(processTimers, Math.ceil(ms), signal).catch(() => undefined);
+    await abortableSleep(processTimers, Math.ceil(ms), signal).catch(() => undefined);
   }
 
   clear(): void {

@@ -1,6 +1,6 @@
 // A parker moves the messages of one keyed queue from RabbitMQ into its per-key queues in Redis. Only one parker
 // consumes at a time, which preserves their order. The operator runs it, or a worker while the operator does not.
-import { processTimers, rest } from '../../../process-timers.ts';
+import { processTimers, abortableSleep } from '../../../process-timers.ts';
 import { isForbidden } from '../amqp-failure.ts';
 import type { AmqpDelivery, AmqpTransport } from '../amqp-transport.ts';
 import type { QueueTap } from '../queue-tap.ts';
@@ -80,13 +80,13 @@ export class QueueParker {
 
   async #run(): Promise<void> {
     while (this.#goesOn) {
-      let restMs = FAILED_MS;
+      let retryDelayMs = FAILED_MS;
       await this.#useChannel().catch((error: unknown) => {
         this.isFailing = true;
-        if (isForbidden(error)) restMs = FORBIDDEN_MS;
+        if (isForbidden(error)) retryDelayMs = FORBIDDEN_MS;
       });
       await this.#messages.checkQueue({ aloneMs: 0 }).catch(() => undefined);
-      await rest(processTimers, restMs, this.#end.signal).catch(() => undefined);
+      await abortableSleep(processTimers, retryDelayMs, this.#end.signal).catch(() => undefined);
     }
     this.hasEnded = true;
   }
@@ -130,7 +130,7 @@ export class QueueParker {
     const untilMs = processTimers.nowMs() + OTHERS_MS;
     while (parker === undefined && this.#goesOn && processTimers.nowMs() < untilMs) {
       if (((await transport.count([queue])).get(queue)?.listeners ?? 0) === 0) return;
-      await rest(processTimers, WAITING_MS, this.#end.signal).catch(() => undefined);
+      await abortableSleep(processTimers, WAITING_MS, this.#end.signal).catch(() => undefined);
     }
   }
 

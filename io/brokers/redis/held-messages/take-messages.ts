@@ -103,7 +103,7 @@ export class RedisClaims {
       tagHead: tagHead(incarnation),
       lists: keys.list(''),
       marks: keys.marked,
-      rest: keys.rest(podUid),
+      rest: keys.cordon(podUid),
       deaths: keys.deaths,
       rules: keys.traffic,
       void: keys.void(incarnation),
