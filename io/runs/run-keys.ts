@@ -58,7 +58,7 @@ export class RunKeys {
     return `${this.#prefix}arp:e:${run48}`;
   }
 
-  ledger(shard: number, queue: string): string {
+  backlogCounts(shard: number, queue: string): string {
     return `${this.#prefix}arp:q:${shard}:${queue}`;
   }
 

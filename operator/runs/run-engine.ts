@@ -25,7 +25,7 @@ import type { RunPorts } from './ports/run-ports.ts';
 import type { RunSettings } from './ports/run-settings.ts';
 import { Shards, shardCount } from './ports/shards.ts';
 import { stoppedBecause } from './driver/stopped-because.ts';
-import { Window } from './window/window.ts';
+import { Backpressure } from './window/window.ts';
 import { stopAll, stopStored } from './stopping/withdraw.ts';
 import { SharedCalls } from './cache/shared-calls.ts';
 
@@ -67,7 +67,7 @@ export class RunEngine {
   readonly #byRun48 = new Map<string, RunDriver>();
   readonly #byUid = new Map<string, RunDriver>();
   readonly #storeClock: StoreClock;
-  readonly #window: Window;
+  readonly #backpressure: Backpressure;
   readonly #listening: Listening;
   readonly #scheduledTasks = new ScheduledTasks();
   readonly #narrowRunActivity = new NarrowRunActivity();
@@ -91,7 +91,7 @@ export class RunEngine {
     );
     this.#shards = new Shards(ports.store);
     this.#storeClock = new StoreClock(ports.store, ports.clock);
-    this.#window = new Window({
+    this.#backpressure = new Backpressure({
       clock: ports.clock,
       capacityOf: ports.capacityOf,
       onCapacity: (uids) => {
@@ -167,7 +167,7 @@ export class RunEngine {
     );
     this.#isClosed = true;
     this.#listening.close();
-    this.#window.close();
+    this.#backpressure.close();
     this.#revokes.close();
     this.#sharedCalls.close();
     for (const driver of this.#byRun48.values()) driver.stop({ reason: 'Deleted', message: 'the operator stops' });
@@ -193,7 +193,7 @@ export class RunEngine {
     if (this.#isClosed) throw new NotBegun(`Workflow ${order.uid}: its connection was closed while the run began`);
     if (!isNew) this.#listening.sweepSoon();
     const { plan, router, settings, recordsRoundsInStatus } = order;
-    const shared = { window: this.#window, room: this.#listening.room, narrowRunActivity: this.#narrowRunActivity };
+    const shared = { window: this.#backpressure, room: this.#listening.room, narrowRunActivity: this.#narrowRunActivity };
     const ports = {
       ...this.ports,
       ...shared,
@@ -201,7 +201,7 @@ export class RunEngine {
       givenIds: this.#givenIds,
       sharedCalls: this.#sharedCalls,
     };
-    this.#window.assign(key.uid, settings.team ?? '');
+    this.#backpressure.assign(key.uid, settings.team ?? '');
     const run = new LiveRun({ key, plan, router: this.#listening.listeningFor(router), stored, settings }, ports);
     run.reported.remember(this.#sentTimes.get(order.uid));
     this.#sentTimes.delete(order.uid);
@@ -241,7 +241,7 @@ export class RunEngine {
    * earlier runs have been resumed.
    */
   heldBack(): ReadonlyMap<string, number> | undefined {
-    return this.#untaken === undefined || this.#untaken.size > 0 ? undefined : this.#window.heldBack();
+    return this.#untaken === undefined || this.#untaken.size > 0 ? undefined : this.#backpressure.heldBack();
   }
 
   /** The number of tasks that are not due yet, by queue. Undefined until all earlier runs have been resumed. */
@@ -253,9 +253,9 @@ export class RunEngine {
    * Passes a reading of the broker to backpressure: for each queue, the messages that wait for a worker, whoever sent
    * them.
    */
-  recordWaiting(waiting: ReadonlyMap<string, number>, keyedFacts: Parameters<Window['setKeyedQueues']>[0] = new Map()): void {
-    this.#window.setKeyedQueues(keyedFacts);
-    for (const [queue, count] of waiting) this.#window.recordWaiting(queue, count);
+  recordWaiting(waiting: ReadonlyMap<string, number>, keyedFacts: Parameters<Backpressure['setKeyedQueues']>[0] = new Map()): void {
+    this.#backpressure.setKeyedQueues(keyedFacts);
+    for (const [queue, count] of waiting) this.#backpressure.recordWaiting(queue, count);
   }
 
   /** Makes every run that waits for a route retry. Returns the total number of runs. */

@@ -27,7 +27,7 @@ export class ReleasedRuns {
   readonly #store: ReleasedSmallStore;
   readonly #capacity: EngineCapacity;
   #offset = 0;
-  #isLedgerCleared = false;
+  #isBacklogCleared = false;
 
   constructor(scope: AuditScope, store: ReleasedSmallStore, capacity: EngineCapacity) {
     this.#scope = scope;
@@ -40,8 +40,8 @@ export class ReleasedRuns {
    * results are waiting.
    */
   async scan(): Promise<void> {
-    if (!this.#isLedgerCleared) await this.#store.clearSmallLedger();
-    this.#isLedgerCleared = true;
+    if (!this.#isBacklogCleared) await this.#store.clearSmallLedger();
+    this.#isBacklogCleared = true;
     const records = await this.#store.scanSmall(this.#offset, SCAN_BATCH_SIZE);
     const nowMs = this.#scope.engine.storeNowMs();
     const admitted = records.filter((record) => {

@@ -1,6 +1,6 @@
 import { RoundRobin } from '#operator/runs/window/turn-ring.ts';
 import type { Bid } from '#operator/runs/window/bid.ts';
-import { WindowQueue } from '#operator/runs/window/window-queue.ts';
+import { QueueLimiter } from '#operator/runs/window/window-queue.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { replaced } from './replaced.ts';
 import type { Swarm } from './swarm.ts';
@@ -44,10 +44,10 @@ function oneFirst(): () => void {
 function lessUrgentFirst(): () => void {
   const turned = new WeakSet<Bid>();
   return replaced(
-    WindowQueue.prototype,
+    QueueLimiter.prototype,
     'request',
     (request) =>
-      function (this: WindowQueue, bid: Bid, wanted: number): void {
+      function (this: QueueLimiter, bid: Bid, wanted: number): void {
         if (!turned.has(bid)) Object.assign(bid, { priority: 9 - bid.priority });
         turned.add(bid);
         request.call(this, bid, wanted);

@@ -5,7 +5,7 @@ import type { TaskCall } from '../tasks/call.ts';
 /** The maximum expected duration of all calls of a batch together. */
 const BATCH_BUDGET_MS = 1;
 /** The expected time of a task is a moving average over about this many calls. */
-const WINDOW = 16;
+const AVERAGE_WINDOW = 16;
 /** A longer call counts as this long. Its thread may only have lost the CPU, which says nothing about the task. */
 const MAX_SAMPLE_MS = 2 * BATCH_BUDGET_MS;
 /** Each time a task stalls a batch, its batches get this many times shorter. */
@@ -19,7 +19,7 @@ export class QuickCallBatcher {
   took(task: string, ms: number): void {
     let estimate = this.#estimates.get(task);
     if (estimate === undefined) this.#estimates.set(task, (estimate = { ms: 0, samples: 0 }));
-    estimate.samples = Math.min(estimate.samples + 1, WINDOW);
+    estimate.samples = Math.min(estimate.samples + 1, AVERAGE_WINDOW);
     estimate.ms += (Math.min(ms, MAX_SAMPLE_MS) - estimate.ms) / estimate.samples;
   }
 

@@ -67,17 +67,17 @@ export class ValueReader {
   }
 
   /** Reads the parts in batches. An object that several parts of a batch refer to is fetched and decoded once. */
-  async *#items(given: readonly unknown[], windowBytes: number): AsyncGenerator {
-    let [window, bytes]: [unknown[], number] = [[], 0];
+  async *#items(given: readonly unknown[], batchBytes: number): AsyncGenerator {
+    let [batch, bytes]: [unknown[], number] = [[], 0];
     for (const entry of given)
       for (const part of await this.#partsOf(entry)) {
-        window.push(part.entry);
+        batch.push(part.entry);
         bytes += part.bytes;
-        if (bytes < windowBytes) continue;
-        yield* this.#itemsOfWindow(window);
-        [window, bytes] = [[], 0];
+        if (bytes < batchBytes) continue;
+        yield* this.#itemsOfBatch(batch);
+        [batch, bytes] = [[], 0];
       }
-    yield* this.#itemsOfWindow(window);
+    yield* this.#itemsOfBatch(batch);
   }
 
   async #partsOf(entry: unknown): Promise<readonly Part[]> {
@@ -112,15 +112,15 @@ export class ValueReader {
   }
 
   /** Releases each entry of the batch as it is yielded, so that it can be garbage-collected. */
-  async *#itemsOfWindow(window: unknown[]): AsyncGenerator {
+  async *#itemsOfBatch(batch: unknown[]): AsyncGenerator {
     const users = Map.groupBy(
-      window.filter((entry) => this.#isReference(entry)),
+      batch.filter((entry) => this.#isReference(entry)),
       (reference) => reference[urlKey],
     );
     const contents = this.#contents([...users.values()].flatMap(([first]) => first ?? []));
     const ready = new Map<Reference, unknown[]>();
-    for (const [at, entry] of window.entries()) {
-      window[at] = undefined;
+    for (const [at, entry] of batch.entries()) {
+      batch[at] = undefined;
       if (!this.#isReference(entry)) {
         yield await this.whole(entry);
         continue;

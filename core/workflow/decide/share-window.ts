@@ -3,7 +3,7 @@
 // cancelled at no cost, ordered by priority, and sent round-robin.
 
 /** The current load of one queue. */
-export interface WindowFacts {
+export interface BackpressureFacts {
   /** The capacity of live workers: how many tasks they run at once. Undefined while no worker is known. */
   readonly slots: number | undefined;
   /** Messages that the engine has published and whose end is not known yet. */
@@ -24,7 +24,7 @@ const messagesBeside = 16;
 const messagesUnserved = 64;
 
 /** Returns the maximum number of unclaimed messages in a queue. */
-export function allowedUnclaimed({ slots = 0, endedLately }: WindowFacts): number {
+export function allowedUnclaimed({ slots = 0, endedLately }: BackpressureFacts): number {
   const usual = slots === 0 ? messagesUnserved : messagesPerSlot * slots + messagesBeside;
   return Math.max(usual, endedLately);
 }
@@ -33,12 +33,12 @@ export function allowedUnclaimed({ slots = 0, endedLately }: WindowFacts): numbe
  * Estimates how many messages of a queue are unclaimed. A worker with a free slot claims at once, so published messages
  * fill the slots first. If the broker has fewer waiting than that implies, unknown workers are claiming too.
  */
-export function unclaimedOf({ slots = 0, inFlight, mostWaiting = Infinity }: WindowFacts): number {
+export function unclaimedOf({ slots = 0, inFlight, mostWaiting = Infinity }: BackpressureFacts): number {
   return Math.min(inFlight - Math.min(inFlight, slots), mostWaiting);
 }
 
 /** Returns how many more messages may be published now. Negative if the limit is exceeded. */
-export function publishCapacityOf(facts: WindowFacts): number {
+export function publishCapacityOf(facts: BackpressureFacts): number {
   const { slots = 0, inFlight } = facts;
   const allowed = allowedUnclaimed(facts);
   const freeSlots = Math.max(0, slots - inFlight);
@@ -74,7 +74,7 @@ const mostUnsorted = 500;
  * Returns how many more messages all runs together may publish to a keyed queue. `waitingUpperBound` excludes the
  * messages that wait for their key, so these do not count towards the normal backpressure limit.
  */
-export function keyedPublishCapacityOf(facts: WindowFacts, { takesTurns, isFull, unsorted }: KeyedQueueLoad): number {
+export function keyedPublishCapacityOf(facts: BackpressureFacts, { takesTurns, isFull, unsorted }: KeyedQueueLoad): number {
   if (isFull) return 0;
   const capacity = Math.max(publishCapacityOf(facts), takesTurns ? Math.min(mostUnsorted, facts.inFlight - unsorted) - unsorted : 0);
   return Math.min(capacity, mostParked + (facts.slots ?? 0) - facts.inFlight);

@@ -185,7 +185,7 @@ export function advance(
     slots: changes.length === 0 ? slots : writing.slots(slots, changes),
     kept: nextKept(stored, accepted, request, writing),
     maps,
-    ledger: nextLedger(stored.ledger, request.ledger),
+    ledger: nextBacklogCounts(stored.ledger, request.ledger),
     outbox: nextOutbox(stored.outbox, outboxEntries(request.publishes)),
   };
   return { answer: { ok: true, rev: head.rev }, next };
@@ -231,7 +231,7 @@ function nextKept(
   return new Map<number, KeptText>([...[...kept].filter(([at]) => !isForgotten(at)), ...texts]);
 }
 
-function nextLedger(ledger: StoredRun['ledger'], changed: AdvanceRequest['ledger']): StoredRun['ledger'] {
+function nextBacklogCounts(ledger: StoredRun['ledger'], changed: AdvanceRequest['ledger']): StoredRun['ledger'] {
   if (changed.length === 0) return ledger;
   const all = new Map([...ledger, ...changed.map(({ queue, held }) => [queue, held] as const)]);
   return new Map([...all].filter(([, held]) => held > 0));

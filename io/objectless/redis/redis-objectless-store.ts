@@ -215,7 +215,7 @@ export class RedisObjectlessStore implements ObjectlessStore {
   async #clearSmallLedger(): Promise<void> {
     const [client, ledger] = [this.#client, this.#key('small-ledger')];
     const queues = await answered(client.hkeys(ledger));
-    await answered(Promise.all(queues.map((queue) => client.hdel(this.#runKeys.ledger(0, queue), this.#key('small')))));
+    await answered(Promise.all(queues.map((queue) => client.hdel(this.#runKeys.backlogCounts(0, queue), this.#key('small')))));
     await answered(client.del(ledger));
   }
 

@@ -34,7 +34,7 @@ export class MemoryRunStore implements RunStore {
   #fences = new Map<number, number>();
   #registry = new Map<string, string>();
   #ended = new Map<string, string>();
-  #ledger = new Map<string, number>();
+  #backlogCounts = new Map<string, number>();
 
   constructor(options: MemoryRunStoreOptions) {
     this.#options = options;
@@ -71,7 +71,7 @@ export class MemoryRunStore implements RunStore {
       const owner = this.#registry.get(run.run48) ?? run.uid;
       if (owner !== run.uid) throw new RunStoreUnavailable(`run id ${run.run48} was taken by ${owner} meanwhile`);
       this.#registry.set(run.run48, run.uid);
-      this.#leaveLedger(run);
+      this.#clearBacklogCounts(run);
       this.#write(run, next, request.fence);
       this.#setBacklogCounts(
         run,
@@ -104,7 +104,7 @@ export class MemoryRunStore implements RunStore {
       this.#registry.delete(run48);
       this.#ended.set(run48, uid);
     }
-    this.#leaveLedger(run);
+    this.#clearBacklogCounts(run);
     return Promise.resolve();
   }
 
@@ -158,7 +158,7 @@ export class MemoryRunStore implements RunStore {
       fences: new Map(this.#fences),
       registry: new Map(this.#registry),
       ended: new Map(this.#ended),
-      ledger: new Map(this.#ledger),
+      ledger: new Map(this.#backlogCounts),
     };
   }
 
@@ -171,7 +171,7 @@ export class MemoryRunStore implements RunStore {
     this.#fences = new Map(to?.fences);
     this.#registry = new Map(to?.registry);
     this.#ended = new Map(to?.ended);
-    this.#ledger = new Map(to?.ledger);
+    this.#backlogCounts = new Map(to?.ledger);
   }
 
   /** Notifies all watchers that the server may have changed. */
@@ -181,7 +181,7 @@ export class MemoryRunStore implements RunStore {
 
   /** A run's backlog count: the number of its tasks for a queue that backpressure holds. */
   held(uid: string, run48: string, queue: string): number {
-    return this.#ledger.get(`${shardOf(run48)}/${queue}/${uid}`) ?? 0;
+    return this.#backlogCounts.get(`${shardOf(run48)}/${queue}/${uid}`) ?? 0;
   }
 
   #begin({ uid, fence, planVersion, digest, mustExist }: BeginRequest): BeginAnswer {
@@ -224,12 +224,12 @@ export class MemoryRunStore implements RunStore {
   #setBacklogCounts({ uid, run48 }: RunKey, ledger: AdvanceRequest['ledger']): void {
     for (const { queue, held } of ledger) {
       const key = `${shardOf(run48)}/${queue}/${uid}`;
-      if (held > 0) this.#ledger.set(key, held);
-      else this.#ledger.delete(key);
+      if (held > 0) this.#backlogCounts.set(key, held);
+      else this.#backlogCounts.delete(key);
     }
   }
 
-  #leaveLedger(run: RunKey): void {
+  #clearBacklogCounts(run: RunKey): void {
     const stored = this.#runs.get(run.uid);
     if (stored === undefined) return;
     this.#setBacklogCounts(

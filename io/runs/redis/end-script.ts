@@ -1,4 +1,4 @@
-import { ledgerLua } from './stored-lua.ts';
+import { backlogCountsLua } from './stored-lua.ts';
 
 /**
  * The Lua script that marks a run as ended: it leaves the registry of live runs, its backlog counts are cleared, its
@@ -9,7 +9,7 @@ import { ledgerLua } from './stored-lua.ts';
  * ARGV: uid, run id, TTL in seconds, the key prefix of backlog counts.
  */
 export const endScript = `
-${ledgerLua}
+${backlogCountsLua}
 local owner = redis.call('HGET', KEYS[5], ARGV[2])
 if owner == ARGV[1] then redis.call('HDEL', KEYS[5], ARGV[2]) end
 local hasEndedBefore = not owner and redis.call('TTL', KEYS[1]) >= 0

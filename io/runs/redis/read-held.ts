@@ -11,7 +11,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 const queuesPerCall = 200;
 
 /** Returns the number of held tasks of each queue, summed over the 256 shards. ARGV: prefix, queues. */
-const ledgerScript = redisScript(`
+const backlogCountScript = redisScript(`
 local held = {}
 for q = 2, #ARGV do
   local keys, sum = {}, 0
@@ -34,7 +34,7 @@ export async function readHeld(
 ): Promise<ReadonlyMap<string, number>> {
   const replies = await Promise.all(
     chunksOf(queues, queuesPerCall).map(
-      (chunk) => ledgerScript.run(results, [], [prefix, ...chunk]) as Promise<number[]>,
+      (chunk) => backlogCountScript.run(results, [], [prefix, ...chunk]) as Promise<number[]>,
     ),
   );
   const held = replies.flat();

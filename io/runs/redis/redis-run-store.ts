@@ -108,7 +108,7 @@ export class RedisRunStore implements RunStore {
     const shard = shardOf(run.run48);
     const args = advanceArguments(request, {
       db: this.#db,
-      ledgers: this.#keys.ledger(shard, ''),
+      ledgers: this.#keys.backlogCounts(shard, ''),
       addressOf: this.#addressOf,
     });
     const reply = await this.#run(scripts.advance, [...this.#runKeys(run.uid), this.#keys.fence(shard)], args);
@@ -125,7 +125,7 @@ export class RedisRunStore implements RunStore {
   async restore(run: RunKey, request: RestoreRequest): Promise<RestoreAnswer> {
     const shard = shardOf(run.run48);
     const keys = [...this.#runKeys(run.uid), this.#keys.fence(shard), this.#keys.registry(shard), this.#index];
-    const args = restoreArguments(run, request, this.#keys.ledger(shard, ''));
+    const args = restoreArguments(run, request, this.#keys.backlogCounts(shard, ''));
     const [verdict, ...rest] = await this.#run(scripts.restore, keys, args);
     if (String(verdict) === 'Restored') return { ok: true, rev: Number(rest[0]) };
     if (String(verdict) === 'StaleFence') return { ok: false, refusal: 'StaleFence', fence: Number(rest[0]) };
@@ -168,7 +168,7 @@ export class RedisRunStore implements RunStore {
   async end({ uid, run48 }: RunKey): Promise<void> {
     const shard = shardOf(run48);
     const keys = [...this.#runKeys(uid), this.#keys.registry(shard), this.#keys.ended(run48)];
-    await this.#run(scripts.end, keys, [uid, run48, afterlifeSeconds, this.#keys.ledger(shard, '')]);
+    await this.#run(scripts.end, keys, [uid, run48, afterlifeSeconds, this.#keys.backlogCounts(shard, '')]);
   }
 
   async registered(shard: number): Promise<readonly RunKey[]> {

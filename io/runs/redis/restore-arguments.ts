@@ -10,7 +10,7 @@ import { groupsField, mapField, withGroups } from './stored-reply.ts';
 export function restoreArguments(
   run: RunKey,
   { fence, head, slots, kept, maps, ledger, outbox }: RestoreRequest,
-  ledgers: string,
+  backlogKeyPrefix: string,
 ): ScriptArgument[] {
   const headFields = headFieldsOf(run, { head, maps, ledger });
   const texts: ScriptArgument[] = [];
@@ -19,7 +19,7 @@ export function restoreArguments(
     if (typeof text === 'string') texts.push(keptField(maps, at), text);
     else staying.push(keptField(maps, at));
   }
-  const args: ScriptArgument[] = [fence, head.rev, run.uid, run.run48, Buffer.from(slots), ledgers];
+  const args: ScriptArgument[] = [fence, head.rev, run.uid, run.run48, Buffer.from(slots), backlogKeyPrefix];
   args.push(headFields.length, texts.length, outbox.length, ledger.size * 2, staying.length);
   for (const each of [headFields, texts, outbox]) for (const argument of each) args.push(argument);
   for (const [queue, held] of ledger) args.push(queue, held);

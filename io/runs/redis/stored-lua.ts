@@ -98,7 +98,7 @@ local function enterIndex(index, uid)
 end`;
 
 /** Deletes a run's backlog count for every queue that its head names. */
-export const ledgerLua = `
+export const backlogCountsLua = `
 local function leaveLedger(head, ledgers, uid)
   for _, field in ipairs(redis.call('HKEYS', head)) do
     if string.sub(field, 1, 2) == 'q:' then

@@ -36,7 +36,7 @@ export function decodeStored(reply: readonly unknown[]): StoredRun | undefined {
     slots: new Uint8Array(slots),
     kept: keptOf(maps, kept),
     maps,
-    ledger: ledgerOf(fields),
+    ledger: backlogCountsOf(fields),
     outbox: list(outbox),
   };
 }
@@ -57,7 +57,7 @@ function mapsOf(fields: ReadonlyMap<string, string>): ExpandedMaps {
   return maps;
 }
 
-function ledgerOf(fields: ReadonlyMap<string, string>): ReadonlyMap<string, number> {
+function backlogCountsOf(fields: ReadonlyMap<string, string>): ReadonlyMap<string, number> {
   const named = [...fields].filter(([name]) => name.startsWith('q:'));
   return new Map(named.map(([name, held]) => [name.slice(2), Number(held)]));
 }

@@ -9,7 +9,7 @@ import type { Router } from '../ports/route.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { RunSettings } from '../ports/run-settings.ts';
 import type { StoreClock } from '../ports/store-clock.ts';
-import type { Window } from '../window/window.ts';
+import type { Backpressure } from '../window/window.ts';
 import type { CachePorts } from '../cache/cache-ports.ts';
 
 export interface LiveRunOptions {
@@ -39,6 +39,6 @@ export interface LiveRunPorts
   readonly givenIds: GivenIds;
   /** The clock of the run's Redis. */
   readonly storeClock: Pick<StoreClock, 'nowMs' | 'latestMs'>;
-  readonly window: Window;
+  readonly window: Backpressure;
   readonly room: InboxBudget;
 }

@@ -5,7 +5,7 @@ import type { Decision } from '#core/workflow/decide/decide.ts';
 import type { StoredFailure } from '#core/workflow/publish/message.ts';
 import type { LeftTexts } from '#core/workflow/state/left-texts.ts';
 import type { DueAttempt, DueAttempts } from '../window/due-attempts.ts';
-import { ledgerChanges } from '../window/ledger-changes.ts';
+import { backlogChanges } from '../window/ledger-changes.ts';
 import { publicationsOf, type PublicationPorts, type PublishingRun } from './publication.ts';
 
 /** What one pass of a run has to do. */
@@ -52,7 +52,7 @@ export function planPass(
   const changes = {
     records: [...decision.records, ...built.records],
     expansions: decision.expansions,
-    ledger: ledgerChanges(ledger, due, published),
+    ledger: backlogChanges(ledger, due, published),
     publishes,
   };
   return {

@@ -62,7 +62,7 @@ export class RunMemory {
   #blocks = new Blocks();
   #evaluation: Evaluation;
   /** The backlog counts as last written: how many due messages are held back, by queue. */
-  #ledger: ReadonlyMap<string, number>;
+  #backlogCounts: ReadonlyMap<string, number>;
   /** Set while this copy is ahead of the store. */
   #before: Before | undefined;
   #failureLength = 0;
@@ -78,7 +78,7 @@ export class RunMemory {
     });
     this.#state = this.#stateOf(stored);
     this.#takeTexts(stored);
-    this.#ledger = stored.ledger;
+    this.#backlogCounts = stored.ledger;
     this.outbox.take(stored.outbox);
     this.#evaluation = this.#evaluated();
   }
@@ -97,7 +97,7 @@ export class RunMemory {
   }
 
   get ledger(): ReadonlyMap<string, number> {
-    return this.#ledger;
+    return this.#backlogCounts;
   }
 
   /** Ticks since the run began, but never less than when the current round began, whatever the clock says. */
@@ -125,7 +125,7 @@ export class RunMemory {
   /** The run as acknowledged, with what was decided since. */
   get known(): StoredRun {
     const { slots, maps } = this.#state;
-    return { head: this.#head, slots, maps, kept: this.texts.all, ledger: this.#ledger, outbox: this.outbox.texts };
+    return { head: this.#head, slots, maps, kept: this.texts.all, ledger: this.#backlogCounts, outbox: this.outbox.texts };
   }
 
   adopt(stored: StoredRun): void {
@@ -135,7 +135,7 @@ export class RunMemory {
     this.#takeTexts(stored);
     this.#blocks = new Blocks();
     this.outbox.take(stored.outbox);
-    this.#ledger = stored.ledger;
+    this.#backlogCounts = stored.ledger;
     this.#evaluation = this.#evaluated();
   }
 
@@ -184,8 +184,8 @@ export class RunMemory {
     this.#passOn(partsOfLongLists(this.plan, this.#state, records));
     for (const { dispatch } of publishes) if (dispatch.by === 'Outbox') this.outbox.add(dispatch.entry);
     if (ledger.length > 0) {
-      const all = new Map([...this.#ledger, ...ledger.map(({ queue, held }) => [queue, held] as const)]);
-      this.#ledger = new Map([...all].filter(([, held]) => held > 0));
+      const all = new Map([...this.#backlogCounts, ...ledger.map(({ queue, held }) => [queue, held] as const)]);
+      this.#backlogCounts = new Map([...all].filter(([, held]) => held > 0));
     }
     this.#evaluation = this.#evaluationAfter(publishes, records);
   }

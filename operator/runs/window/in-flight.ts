@@ -6,7 +6,7 @@ import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 import { isInFlight, slotStateAt } from '#core/workflow/state/slots.ts';
 import type { DueAttempt, DueAttempts } from './due-attempts.ts';
-import type { Window } from './window.ts';
+import type { Backpressure } from './window.ts';
 
 type QueueOf = (slot: number) => string | undefined;
 
@@ -21,15 +21,15 @@ interface Grant {
 /** The permits of one run. */
 export class InFlight {
   readonly #uid: string;
-  readonly #window: Window;
+  readonly #backpressure: Backpressure;
   /** Granted permits whose messages wait for texts from the store, by priority and queue. */
   #kept = new Map<string, number>();
   /** The queue of each expedited attempt in flight, by its slot. */
   readonly #ahead = new Map<number, string>();
 
-  constructor(uid: string, window: Window) {
+  constructor(uid: string, backpressure: Backpressure) {
     this.#uid = uid;
-    this.#window = window;
+    this.#backpressure = backpressure;
   }
 
   /** Recounts what is in flight, after the run was resumed or reloaded. */
@@ -41,7 +41,7 @@ export class InFlight {
       else counts.set(queue, (counts.get(queue) ?? 0) + 1);
     });
     this.#kept.clear();
-    this.#window.setInFlight(this.#uid, counts);
+    this.#backpressure.setInFlight(this.#uid, counts);
   }
 
   /**
@@ -58,15 +58,15 @@ export class InFlight {
       if (queue !== undefined) counts.set(queue, (counts.get(queue) ?? 0) + 1);
     }
     const aheadIn = (queue: string): number => [...this.#ahead.values()].filter((each) => each === queue).length;
-    for (const [queue, count] of ended) this.#window.recordEnded(this.#uid, queue, count, aheadIn(queue));
-    for (const [queue, count] of gone) this.#window.recordRemoved(this.#uid, queue, count, aheadIn(queue));
+    for (const [queue, count] of ended) this.#backpressure.recordEnded(this.#uid, queue, count, aheadIn(queue));
+    for (const [queue, count] of gone) this.#backpressure.recordRemoved(this.#uid, queue, count, aheadIn(queue));
   }
 
   /** Acquires permits, and returns the due attempts that may be published now, at most `maxCount`. */
   granted({ counts, attempts }: DueAttempts, most: number): readonly DueAttempt[] {
     const permits = this.#kept;
     this.#kept = new Map();
-    this.#window.request(this.#uid, withoutPlaced(counts, permits));
+    this.#backpressure.request(this.#uid, withoutPlaced(counts, permits));
     const granted: DueAttempt[] = [];
     const grants = new Map<string, Grant>();
     let grant: Grant | undefined;
@@ -110,12 +110,12 @@ export class InFlight {
   giveBack(attempts: Iterable<DueAttempt>): void {
     for (const { at, route } of attempts) {
       this.#ahead.delete(at);
-      this.#window.giveBack(this.#uid, route.queue, 1);
+      this.#backpressure.giveBack(this.#uid, route.queue, 1);
     }
   }
 
   drop(): void {
-    this.#window.drop(this.#uid);
+    this.#backpressure.drop(this.#uid);
   }
 
   #goingFirst(attempt: DueAttempt): DueAttempt {
@@ -128,13 +128,13 @@ export class InFlight {
     { attempts, kept, most }: Pick<DueAttempts, 'attempts'> & { readonly kept: number; readonly most: number },
   ): Grant {
     const named = attempts.filter((each) => each.route.queue === queue && each.priority === priority).length;
-    const count = this.#window.grant(this.#uid, queue, priority, Math.max(0, Math.min(named, most - kept)));
-    return { queue, priority, left: kept + count, ahead: this.#window.grantAhead(this.#uid, queue, count) };
+    const count = this.#backpressure.grant(this.#uid, queue, priority, Math.max(0, Math.min(named, most - kept)));
+    return { queue, priority, left: kept + count, ahead: this.#backpressure.grantAhead(this.#uid, queue, count) };
   }
 
   #giveBack(permits: ReadonlyMap<string, number>): void {
     for (const [key, left] of permits) {
-      if (left > 0) this.#window.giveBack(this.#uid, key.slice(key.indexOf('/') + 1), left);
+      if (left > 0) this.#backpressure.giveBack(this.#uid, key.slice(key.indexOf('/') + 1), left);
     }
   }
 }

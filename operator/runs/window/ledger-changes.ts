@@ -4,7 +4,7 @@ import type { AdvanceRequest } from '#core/workflow/state/advance.ts';
 import type { DueAttempt, DueAttempts } from './due-attempts.ts';
 
 /** Returns the new count of each queue whose count differs from the one written last. */
-export function ledgerChanges(
+export function backlogChanges(
   written: ReadonlyMap<string, number>,
   { counts }: DueAttempts,
   published: readonly DueAttempt[],

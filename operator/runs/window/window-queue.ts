@@ -6,7 +6,7 @@ import {
   keyedPublishCapacityOf,
   publishCapacityOf,
   type KeyedQueueLoad,
-  type WindowFacts,
+  type BackpressureFacts,
 } from '#core/workflow/decide/share-window.ts';
 import { AheadMessages } from './ahead-messages.ts';
 import { heldBy, type Bid, type Part, type Team } from './bid.ts';
@@ -34,7 +34,7 @@ interface Now {
 }
 
 /** The backpressure state of one queue: how full it is, which runs wait, and which is served next. */
-export class WindowQueue {
+export class QueueLimiter {
   readonly #schedulers = new Map<number, FairScheduler>();
   readonly #teams = new Map<string, Team>();
   readonly #ended = new RecentCount();
@@ -196,7 +196,7 @@ export class WindowQueue {
    * begin.
    */
   #allocateKeyed(open: readonly FairScheduler[], keyedFacts: KeyedQueueLoad, now: Now): readonly Bid[] {
-    const [dealt, facts]: [Bid[], WindowFacts] = [[], this.#facts(now)];
+    const [dealt, facts]: [Bid[], BackpressureFacts] = [[], this.#facts(now)];
     const distribute = (capacity: number, mayHave?: (part: Part) => boolean): void => {
       for (const scheduler of open) {
         if (capacity <= this.#allotted) return;
@@ -221,7 +221,7 @@ export class WindowQueue {
     return Math.min(slots, this.#mostAtWork);
   }
 
-  #facts({ slots, nowMs }: Now): WindowFacts {
+  #facts({ slots, nowMs }: Now): BackpressureFacts {
     const mostWaiting =
       this.#waiting === undefined ? undefined : this.#waiting + this.#grantedSince + this.#grantedBefore;
     return { slots, inFlight: this.#inFlight, endedLately: this.#ended.sum(nowMs), mostWaiting };

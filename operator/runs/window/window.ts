@@ -3,7 +3,7 @@
 import type { KeyedQueueLoad } from '#core/workflow/decide/share-window.ts';
 import type { Clock } from '../ports/run-ports.ts';
 import type { Bid, Part } from './bid.ts';
-import { WindowQueue } from './window-queue.ts';
+import { QueueLimiter } from './window-queue.ts';
 
 /** While attempts are held back, capacity is rechecked at this interval, because workers come and go without notice. */
 const recheckIntervalMs = 100;
@@ -13,7 +13,7 @@ const keptForMs = 250;
 /** The priority of a task that names none: on Redis, Celery's messages without one are served first. */
 export const usualPriority = 9;
 
-export interface WindowOptions {
+export interface BackpressureOptions {
   readonly clock: Clock;
   /**
    * The capacity of a queue, by its name on the wire: how many tasks its live workers can run at once. Undefined while
@@ -40,9 +40,9 @@ interface Leaving {
  * `request` and then `grant`; it is notified when permits become available later. Queues are identified by their names
  * on the wire.
  */
-export class Window {
-  readonly #options: WindowOptions;
-  readonly #queues = new Map<string, WindowQueue>();
+export class Backpressure {
+  readonly #options: BackpressureOptions;
+  readonly #queues = new Map<string, QueueLimiter>();
   readonly #runs = new Map<string, Map<string, Part>>();
   readonly #teams = new Map<string, string>();
   readonly #untold = new Set<Bid>();
@@ -51,7 +51,7 @@ export class Window {
   #cancelRecheck: (() => void) | undefined;
   #isClosed = false;
 
-  constructor(options: WindowOptions) {
+  constructor(options: BackpressureOptions) {
     this.#options = options;
   }
 
@@ -183,7 +183,7 @@ export class Window {
     this.#deal(queueName, queue);
   }
 
-  #deal(name: string, queue: WindowQueue): void {
+  #deal(name: string, queue: QueueLimiter): void {
     for (const bid of queue.deal(this.#now(name))) this.#untold.add(bid);
     if (queue.isWatched) this.#scheduleRecheck();
     if (this.#untold.size > 0) this.#dealSoon();
@@ -236,8 +236,8 @@ export class Window {
     return { slots: capacityOf(queueName), nowMs: clock.nowMs() };
   }
 
-  #queueOf(name: string): WindowQueue {
-    const queue = this.#queues.get(name) ?? Object.assign(new WindowQueue(), { lines: this.#keyedFacts.get(name) });
+  #queueOf(name: string): QueueLimiter {
+    const queue = this.#queues.get(name) ?? Object.assign(new QueueLimiter(), { lines: this.#keyedFacts.get(name) });
     this.#queues.set(name, queue);
     return queue;
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { usualPriority, Window } from '#operator/runs/window/window.ts';
+import { usualPriority, Backpressure } from '#operator/runs/window/window.ts';
 
 const queue = 'shared';
 const [warmUp, counted] = [1_000, 1_000];
@@ -18,7 +18,7 @@ function shareOfFirstTeam(slots: number, taskMsOf: Readonly<Record<string, numbe
   let [nowMs, seed] = [0, 7];
   const soon: (() => void)[] = [];
   const clock = { nowMs: () => nowMs, after: () => () => undefined, soon: (call: () => void) => void soon.push(call) };
-  const window = new Window({ clock, capacityOf: () => capacity, onCapacity: (told) => told.forEach(take) });
+  const window = new Backpressure({ clock, capacityOf: () => capacity, onCapacity: (told) => told.forEach(take) });
   const waiting: Sent[] = [];
   const running: (Sent & { readonly ms: number; readonly untilMs: number })[] = [];
   function take(run: string): void {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { mostParked, type KeyedQueueLoad } from '#core/workflow/decide/share-window.ts';
-import { usualPriority, Window } from '#operator/runs/window/window.ts';
+import { usualPriority, Backpressure } from '#operator/runs/window/window.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
 /** Ten slots, so the usual window has 46 messages. */
 function openWindow(lines: Partial<KeyedQueueLoad>) {
-  const window = new Window({ clock: new HandClock(), capacityOf: () => 10, onCapacity: () => undefined });
+  const window = new Backpressure({ clock: new HandClock(), capacityOf: () => 10, onCapacity: () => undefined });
   window.setKeyedQueues(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, keyless: 0, ...lines }]]));
   const take = (run: string, count: number): number => {
     window.request(run, new Map([['q', new Map([[usualPriority, count]])]]));

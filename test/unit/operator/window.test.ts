@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { allowedAhead, allowedUnclaimed } from '#core/workflow/decide/share-window.ts';
-import { usualPriority, Window } from '#operator/runs/window/window.ts';
+import { usualPriority, Backpressure } from '#operator/runs/window/window.ts';
 import { HandClock, settle } from '../../support/hand-clock.ts';
 
 const queue = 'gpu';
 
 interface World {
   readonly clock: HandClock;
-  readonly window: Window;
+  readonly window: Backpressure;
   slots: number | undefined;
   readonly told: (readonly string[])[];
 }
@@ -20,23 +20,23 @@ function openWorld(slots: number | undefined): World {
     clock,
     slots,
     told,
-    window: new Window({ clock, capacityOf: () => world.slots, onCapacity: (runs) => told.push(runs) }),
+    window: new Backpressure({ clock, capacityOf: () => world.slots, onCapacity: (runs) => told.push(runs) }),
   };
   return world;
 }
 
-function want(window: Window, run: string, ...counts: readonly (readonly [priority: number, count: number])[]): void {
+function want(window: Backpressure, run: string, ...counts: readonly (readonly [priority: number, count: number])[]): void {
   window.request(run, new Map([[queue, new Map(counts)]]));
 }
 
-function wantAndTake(window: Window, run: string, count: number, most = Infinity): number {
+function wantAndTake(window: Backpressure, run: string, count: number, most = Infinity): number {
   want(window, run, [usualPriority, count]);
   return window.grant(run, queue, usualPriority, most);
 }
 
 describe('the window', () => {
   let world: World;
-  let window: Window;
+  let window: Backpressure;
   beforeEach(() => {
     world = openWorld(10);
     window = world.window;

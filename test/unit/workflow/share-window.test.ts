@@ -5,13 +5,13 @@ import {
   publishCapacityOf,
   shareFairly,
   unclaimedOf,
-  type WindowFacts,
+  type BackpressureFacts,
 } from '#core/workflow/decide/share-window.ts';
 
-const idle: WindowFacts = { slots: 10, inFlight: 0, endedLately: 0 };
+const idle: BackpressureFacts = { slots: 10, inFlight: 0, endedLately: 0 };
 
 describe('room in a queue', () => {
-  const cases: readonly (readonly [string, Partial<WindowFacts>, number])[] = [
+  const cases: readonly (readonly [string, Partial<BackpressureFacts>, number])[] = [
     ['an idle queue takes what fills its slots, two for each of them, and sixteen', {}, 46],
     ['what is in flight fills the slots first', { inFlight: 10 }, 36],
     ['what is beyond the slots waits', { inFlight: 30 }, 16],
