@@ -65,9 +65,9 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
   const about = { db: connection.broker.db, prefix, told, queues, podUid, results: resultsLocationOf(config, results) };
   const readAgain = amqpAgain(config.connectionFolder, amqp);
   const onError = (error: string): void => log.warn({ error }, 'RabbitMQ is not reachable');
-  const courier = { amqp, ca, name: `arpeggio-worker:${podName}`, resultPrefix, readAgain, onError };
+  const publisherOptions = { amqp, ca, name: `arpeggio-worker:${podName}`, resultPrefix, readAgain, onError };
   const patiently = <T>(call: () => Promise<T>): Promise<T> => tryUntilStored({ log, after: systemClock.after }, call);
-  const opened = await patiently(() => openConsumer({ client, openBlocking, logicalClock, ...about, ...courier }));
+  const opened = await patiently(() => openConsumer({ client, openBlocking, logicalClock, ...about, ...publisherOptions }));
   const { consumer, findLost, publishEvents } = opened;
   const broker = new RedisBroker({ client, prefix, told });
   const causes = new DeathCauses(client, new BrokerKeys(prefix));

@@ -75,7 +75,7 @@ export const eventTimes = {
   reportBegunAfterMs: 1_000,
   repeatBegunMs: 3_000,
   /** Interval at which a busy worker writes a snapshot: the list of all attempts that it is running. */
-  rollCallMs: 10_000,
+  snapshotIntervalMs: 10_000,
 } as const;
 
 export const eventLimits = {

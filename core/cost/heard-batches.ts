@@ -1,6 +1,6 @@
 // Checks the sequence numbers of a worker's batches of attempt events for cost accounting: drops duplicates, and finds
 // gaps. After a gap it is uncertain which attempts are still running, until the worker's next snapshot lists them.
-import { rollCallTakesMs, type FollowedWorker } from '../attempts/fold/follow-worker.ts';
+import { snapshotMarginMs, type FollowedWorker } from '../attempts/fold/follow-worker.ts';
 import type { AttemptEventBatch } from '../attempts/note-batch.ts';
 
 /** The result of checking the batches that one pass has read from a worker. Times are by the worker's clock. */
@@ -47,5 +47,5 @@ function followsGap({ serial, lostSinceMs }: AttemptEventBatch, serialBefore: nu
  * before it.
  */
 function endsDoubt({ running, atMs }: AttemptEventBatch, doubtedAtMs = -Infinity): boolean {
-  return running !== undefined && Math.abs(atMs - doubtedAtMs) > rollCallTakesMs;
+  return running !== undefined && Math.abs(atMs - doubtedAtMs) > snapshotMarginMs;
 }

@@ -5,7 +5,7 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { CanvasRun } from './show-canvas-run.ts';
 
 /** What the operator can be asked to do with a CanvasRun. `Workflow` promotes it. */
-export type RunWish = 'Workflow' | 'Cancel' | 'Retry';
+export type CanvasRunAction = 'Workflow' | 'Cancel' | 'Retry';
 
 const mayRunAgain: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
 
@@ -13,7 +13,7 @@ const mayRunAgain: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancell
  * Returns the action that a merge patch requests, or undefined if it changes nothing. Fails with a message that says
  * what to do instead.
  */
-export function wishIn(patch: unknown, run: CanvasRun): Result<RunWish | undefined, string> {
+export function actionOfPatch(patch: unknown, run: CanvasRun): Result<CanvasRunAction | undefined, string> {
   const { name, namespace } = run.metadata;
   const { spec, metadata, apiVersion: _version, kind: _kind, ...others } = fieldsOf(patch);
   const { uid: _uid, resourceVersion: _resourceVersion, ...inMetadata } = fieldsOf(metadata);
@@ -30,7 +30,7 @@ export function wishIn(patch: unknown, run: CanvasRun): Result<RunWish | undefin
     : fail('spec.promote cannot be combined with another change; set it first');
 }
 
-function steeringIn({ cancel, retryFailed }: Fields, run: CanvasRun): Result<RunWish | undefined, string> {
+function steeringIn({ cancel, retryFailed }: Fields, run: CanvasRun): Result<CanvasRunAction | undefined, string> {
   const now = fieldsOf(run.spec);
   const before = Number(now['retryFailed'] ?? 0);
   if (retryFailed !== undefined && retryFailed !== before) return retryIn({ cancel, retryFailed }, before, run);
@@ -45,7 +45,7 @@ function retryIn(
   { cancel, retryFailed }: Fields,
   before: number,
   { metadata, status }: CanvasRun,
-): Result<RunWish, string> {
+): Result<CanvasRunAction, string> {
   if (retryFailed !== before + 1) return fail(`spec.retryFailed is ${JSON.stringify(retryFailed)}; give ${before + 1}`);
   if (cancel === true) return fail('spec.cancel is true, so nothing would run again; leave it out');
   const { state = 'Pending' } = status ?? {};

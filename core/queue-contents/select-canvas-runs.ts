@@ -6,7 +6,7 @@ import type { CanvasRun } from './show-canvas-run.ts';
 
 /** The lists in which Redis stores CanvasRuns. `Failed` has all ended runs that did not succeed. */
 export const runShelves = ['Live', 'Failed', 'Succeeded'] as const;
-export type RunShelf = (typeof runShelves)[number];
+export type CanvasRunListName = (typeof runShelves)[number];
 
 /**
  * Field selectors for the same three lists. A client that reads them separately sees failures even among thousands of
@@ -16,7 +16,7 @@ export const canvasRunParts = ['ended=false', 'ended=true,state!=Succeeded', 'st
 
 export interface CanvasRunSelection {
   /** The lists that may contain matching runs. */
-  readonly shelves: readonly RunShelf[];
+  readonly shelves: readonly CanvasRunListName[];
   /** Whether no worker-driven run can match. Skipping them matters, because there may be a hundred thousand. */
   readonly skipsSmall: boolean;
   /**
@@ -50,13 +50,13 @@ export function canvasRunSelectionOf(
   const states = fields.filter(({ key }) => key === 'state');
   const isOnlySuccess = states.some(({ operator, values }) => operator === 'In' && values.join() === 'Succeeded');
   // A run stays in the list `Live` until its client has been notified of its end.
-  const mayHave: Readonly<Record<RunShelf, boolean>> = {
+  const mayHave: Readonly<Record<CanvasRunListName, boolean>> = {
     Live: true,
     Failed: isSelected({ ended: 'true' }, ends) && !isOnlySuccess,
     Succeeded: isSelected({ ended: 'true', state: 'Succeeded' }, [...ends, ...states]),
   };
   return ok({
-    shelves: runShelves.filter((shelf) => mayHave[shelf]),
+    shelves: runShelves.filter((list) => mayHave[list]),
     skipsSmall: !smallStates.some((state) => isSelected({ ended: 'false', state }, [...ends, ...states])),
     smallWith: fields
       .flatMap(({ key, operator, values }) =>

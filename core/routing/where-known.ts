@@ -7,7 +7,7 @@ export type TaskAvailability =
   'Elsewhere' | 'Nowhere';
 
 /** Workers of one queue that have the same tasks: those of one pod template, or those that a pool is about to get. */
-export interface Crew {
+export interface WorkerGroup {
   readonly pool: string;
   readonly image: string;
   /** Whether one of them reported that it does not know the task. */
@@ -22,12 +22,12 @@ const appliedWithinMs = 2_000;
  * the same image have the same tasks. Within one pool, two templates with the same image may differ, because the
  * image's tag may have moved.
  */
-export function whereKnown(crews: readonly Crew[], askedForMs: number): TaskAvailability | undefined {
-  if (crews.some((crew) => mayKnow(crew, crews))) return 'Elsewhere';
+export function whereKnown(groups: readonly WorkerGroup[], askedForMs: number): TaskAvailability | undefined {
+  if (groups.some((group) => mayKnow(group, groups))) return 'Elsewhere';
   return askedForMs < appliedWithinMs ? undefined : 'Nowhere';
 }
 
 /** Whether a worker group may know a task that some of the others rejected. */
-export function mayKnow({ pool, image, hasRefused }: Crew, crews: readonly Crew[]): boolean {
-  return !hasRefused && !crews.some((other) => other.hasRefused && other.image === image && other.pool !== pool);
+export function mayKnow({ pool, image, hasRefused }: WorkerGroup, groups: readonly WorkerGroup[]): boolean {
+  return !hasRefused && !groups.some((other) => other.hasRefused && other.image === image && other.pool !== pool);
 }

@@ -113,6 +113,6 @@ function takeFrom(
  */
 function holdOn(demand: Demand, { stuck, queues }: PoolCapacity, loads: Loads): Demand {
   const all = queues.reduce((sum, queue) => sum + (loads.get(queue)?.waiting ?? 0) + (loads.get(queue)?.held ?? 0), 0);
-  const wish = Math.min(all, (stuck?.asked ?? 0) - demand.inFlight);
-  return { ...demand, waiting: Math.max(demand.waiting, wish - demand.held) };
+  const requested = Math.min(all, (stuck?.asked ?? 0) - demand.inFlight);
+  return { ...demand, waiting: Math.max(demand.waiting, requested - demand.held) };
 }

@@ -20,7 +20,7 @@ export class BrokerKeys {
   }
 
   /** The list that wakes idle workers of a queue: publishers push a byte, and workers wait for one. */
-  bell(queue: string): string {
+  wakeList(queue: string): string {
     return `${this.#prefix}arp:bell:${queue}`;
   }
 
@@ -149,7 +149,7 @@ export class BrokerKeys {
   }
 
   /** With RabbitMQ: how to declare each queue, by its name. A queue without special settings has no entry. */
-  get wishes(): string {
+  get queueDeclarations(): string {
     return `${this.#prefix}arp:wishes`;
   }
 
@@ -279,7 +279,7 @@ export interface InFlightRecord {
 }
 
 /** Maximum length of a wake-up list. One entry is enough, because a worker that wakes up wakes the next. */
-export const BELL_BYTES = 64;
+export const MAX_WAKE_LIST_LENGTH = 64;
 
 export const BELL_SECONDS = 86_400;
 

@@ -15,7 +15,7 @@ import type { OperatorSchedule } from './schedule.ts';
 import type { AnswerWhereKnown } from './task-places.ts';
 import type { Drop } from './waiting-search.ts';
 
-export interface QueueWish {
+export interface QueueDeclaration {
   readonly queue: string;
   /** Default: the default queue type of the virtual host, usually `classic`. */
   readonly type?: 'classic' | 'quorum' | undefined;
@@ -119,7 +119,7 @@ export interface OperatorBroker extends Pick<
    * if that queue differs from the declaration. Undefined for a broker on which a queue exists as soon as it has a
    * message.
    */
-  readonly prepare: ((wish: QueueWish) => Promise<string | undefined>) | undefined;
+  readonly prepare: ((declaration: QueueDeclaration) => Promise<string | undefined>) | undefined;
   /** Undefined if the broker has no such settings, or the connection does not say where to query them. */
   readonly readQueueFacts: ReadQueueFacts | undefined;
   /** The messages in a queue. Call it again for each request. */

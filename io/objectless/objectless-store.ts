@@ -3,19 +3,19 @@
 // requests, such as to cancel.
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { RecordStore } from '../sent-canvases/record-store.ts';
-import type { ObjectlessRequest, ShelfPage } from './run-queries.ts';
+import type { ObjectlessRequest, RunListQuery } from './run-queries.ts';
 import type { ReleasedSmallStore } from './released-small-runs.ts';
 
 /** `Failed` holds every outcome other than success. */
 export const shelves = ['Live', 'Succeeded', 'Failed'] as const;
-export type Shelf = (typeof shelves)[number];
+export type CanvasRunList = (typeof shelves)[number];
 
 export interface Asked {
   readonly name: string;
   readonly request: ObjectlessRequest;
 }
 
-export interface ShelvedRun {
+export interface ListedCanvasRun {
   /** When the run entered its list, in milliseconds since 1970. */
   readonly atMs: number;
   /** Its spec has only the mutable keys. */
@@ -25,8 +25,8 @@ export interface ShelvedRun {
 /** Reads the CanvasRuns of one connection in one namespace. Methods throw `BrokerUnavailable`. */
 export interface ObjectlessReader {
   /** Returns a page of a list, latest first. Ties are broken by name, the greater one first. */
-  list(shelf: Shelf, page: ShelfPage): Promise<readonly ShelvedRun[]>;
-  counts(): Promise<Readonly<Record<Shelf, number>>>;
+  list(list: CanvasRunList, page: RunListQuery): Promise<readonly ListedCanvasRun[]>;
+  counts(): Promise<Readonly<Record<CanvasRunList, number>>>;
   read(name: string): Promise<ObjectlessRun | undefined>;
   /**
    * Returns a run's offloaded canvas, one that is too large for an object. It stays when the run is promoted to a
@@ -75,7 +75,7 @@ export interface ObjectlessChange {
 export const rememberedNames = 10_000;
 export const rememberedMs = 24 * 3_600_000;
 
-export interface ShelfBounds {
+export interface CanvasRunRetention {
   readonly nowMs: number;
   readonly succeeded: number;
   readonly failed: number;
@@ -118,7 +118,7 @@ export interface ObjectlessStore extends ObjectlessReader {
   /**
    * Deletes expired runs and the oldest ended runs beyond the limits, with the state of their tasks. Returns how many.
    */
-  trim(bounds: ShelfBounds): Promise<number>;
+  trim(bounds: CanvasRunRetention): Promise<number>;
   /** The UIDs of all runs, live or ended. */
   uids(): Promise<readonly string[]>;
   /** The UIDs of the runs whose canvas is offloaded. */
@@ -126,6 +126,6 @@ export interface ObjectlessStore extends ObjectlessReader {
   removeApart(uid: string): Promise<void>;
 }
 
-export function endShelfOf({ status }: ObjectlessRun): Shelf {
+export function endListOf({ status }: ObjectlessRun): CanvasRunList {
   return status?.state === 'Succeeded' ? 'Succeeded' : 'Failed';
 }

@@ -5,18 +5,18 @@
 export const objectlessRequests = ['Workflow', 'Cancel', 'Retry'] as const;
 export type ObjectlessRequest = (typeof objectlessRequests)[number];
 
-export interface ShelfMark {
+export interface RunListCursor {
   readonly atMs: number;
   readonly name: string;
 }
 
-export function oldestFirst(one: ShelfMark, other: ShelfMark): number {
+export function oldestFirst(one: RunListCursor, other: RunListCursor): number {
   return one.atMs - other.atMs || Number(one.name > other.name) - Number(one.name < other.name);
 }
 
-export interface ShelfPage {
+export interface RunListQuery {
   /** The last run of the previous page. */
-  readonly after?: ShelfMark | undefined;
+  readonly after?: RunListCursor | undefined;
   readonly most: number;
   /** Omits legacy small runs, each of which has to be planned to be listed. Default false. */
   readonly skipsSmall?: boolean;

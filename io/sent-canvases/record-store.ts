@@ -4,7 +4,7 @@
 import type { DirectRoutes, DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import type { RecordMeta, RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
-import type { ObjectlessRequest, ShelfMark, ShelfPage } from '../objectless/run-queries.ts';
+import type { ObjectlessRequest, RunListCursor, RunListQuery } from '../objectless/run-queries.ts';
 
 /** The position of a run among those that wait for capacity in the engine. */
 export interface BacklogEntry {
@@ -82,7 +82,7 @@ export interface RecordReader {
   /** Reads live or finished runs, each by its name or run id. Undefined where this connection has none. */
   read(runs: readonly string[], parts?: 'WithMessage'): Promise<readonly (RunRecord | undefined)[]>;
   /** Latest first. A page may have more than `most`. */
-  list(order: 'Live' | 'Succeeded', page: Pick<ShelfPage, 'after' | 'most'>): Promise<readonly ShelfMark[]>;
+  list(order: 'Live' | 'Succeeded', page: Pick<RunListQuery, 'after' | 'most'>): Promise<readonly RunListCursor[]>;
   /** The operator's setting `showResults`, as it last stored it. The data API does not have that setting itself. */
   showsResults(): Promise<boolean>;
   /** Leaves a request for the operator. False if there is no such record. */

@@ -4,7 +4,7 @@
 import { whereKnown } from '#core/routing/where-known.ts';
 import type { TaskAnswer } from '#io/brokers/task-places.ts';
 import type { AskedTask } from '#io/brokers/broker-depths.ts';
-import { crewsOn } from '../observed/crews.ts';
+import { workerGroupsOn } from '../observed/crews.ts';
 import type { Job } from './job.ts';
 
 /** Queries about the same task belong to one inquiry if they follow one another within this time. */
@@ -29,7 +29,7 @@ export const answerUnknownTasks: Job = ({ reflectors, config }) => ({
         const asked = reading?.unknown ?? [];
         inquiries = asked.length === 0 ? undefined : inquiriesOf(asked, inquiries);
         if (inquiries === undefined) return;
-        const answers = answersTo(inquiries, crewsOn(ref, { reflectors, defaultImage: config.workerImage }));
+        const answers = answersTo(inquiries, workerGroupsOn(ref, { reflectors, defaultImage: config.workerImage }));
         if (answers.length === 0) return;
         // A worker that gets no reply queries again.
         void attempt({ message: 'could not answer where a task is known' }, () => broker.answerWhereKnown(answers));
@@ -40,13 +40,13 @@ export const answerUnknownTasks: Job = ({ reflectors, config }) => ({
 
 function answersTo(
   inquiries: ReadonlyMap<string, Inquiry>,
-  crewsOf: ReturnType<typeof crewsOn>,
+  workerGroupsOf: ReturnType<typeof workerGroupsOn>,
 ): readonly TaskAnswer[] {
   const answers: TaskAnswer[] = [];
   for (const inquiry of inquiries.values()) {
     const { latestAtMs, beganAtMs, answeredAtMs, queue, task } = inquiry;
     if (latestAtMs <= answeredAtMs) continue;
-    const place = whereKnown(crewsOf(inquiry), latestAtMs - beganAtMs);
+    const place = whereKnown(workerGroupsOf(inquiry), latestAtMs - beganAtMs);
     if (place === undefined) continue;
     inquiry.answeredAtMs = latestAtMs;
     answers.push({ queue, task, place, atMs: latestAtMs });

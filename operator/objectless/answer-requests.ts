@@ -6,12 +6,12 @@ import type { Asked, ObjectlessStore } from '#io/objectless/objectless-store.ts'
 import type { RunAudit } from '../sent-canvases/run-audit.ts';
 import { cancel, promote } from '../sent-canvases/take-over.ts';
 import { askedSpec, withSpec, withWanted } from './changed-run.ts';
-import type { LiveShelf } from './live-shelf.ts';
+import type { LiveCanvasRuns } from './live-shelf.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 
 interface RequestContext extends Pick<ObjectlessOptions, 'client' | 'reflectors'> {
   readonly namespace: string;
-  readonly shelf: LiveShelf;
+  readonly shelf: LiveCanvasRuns;
   readonly store: ObjectlessStore;
   /** Undefined if the connection has no runs outside the engine. */
   readonly audit: RunAudit | undefined;

@@ -16,7 +16,7 @@ import { Allowance } from './allowance.ts';
 import { answerRequests } from './answer-requests.ts';
 import { withWanted } from './changed-run.ts';
 import { HandOvers } from './hand-overs.ts';
-import { LiveShelf } from './live-shelf.ts';
+import { LiveCanvasRuns } from './live-shelf.ts';
 import { maxFinishedOf } from './object-places.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { newObjectlessUid, tagOf } from './objectless-uid.ts';
@@ -40,7 +40,7 @@ export interface ConnectionListener extends Pick<AuditOptions, 'hasCapacity'> {
 export class ConnectionRuns {
   readonly ref: ConnectionRef;
   readonly tag: string;
-  readonly shelf: LiveShelf;
+  readonly shelf: LiveCanvasRuns;
   readonly handOvers: HandOvers;
   readonly search: RunSearch;
   readonly #options: ObjectlessOptions;
@@ -73,7 +73,7 @@ export class ConnectionRuns {
       this.handOvers.onRunChanged(change.key.slice(ref.namespace.length + 1));
       listener.onChange(change);
     };
-    this.shelf = new LiveShelf({ ...options, newRevision: () => this.newUid(), onChange });
+    this.shelf = new LiveCanvasRuns({ ...options, newRevision: () => this.newUid(), onChange });
     this.handOvers = new HandOvers(this.shelf, options, () => this.#hasReleased || (this.audit?.counts.live ?? 0) > 0);
     this.search = new RunSearch(this.shelf, options.timers, listener.onLoaded);
     this.#grants = new WorkflowGrants(ref, options, this);

@@ -5,7 +5,7 @@ import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { withRefusal } from './changed-run.ts';
 import { makeWorkflow, passRunTo } from './hand-over.ts';
-import type { LiveShelf } from './live-shelf.ts';
+import type { LiveCanvasRuns } from './live-shelf.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 
 const atOnce = 8;
@@ -21,7 +21,7 @@ const smallRunsComeMs = 10_000;
  * status names it.
  */
 export class HandOvers {
-  readonly #shelf: LiveShelf;
+  readonly #liveRuns: LiveCanvasRuns;
   readonly #options: ObjectlessOptions;
   readonly #hasSmallRuns: () => boolean;
   /** The UIDs of the live runs whose promotion is requested, by name. */
@@ -36,8 +36,8 @@ export class HandOvers {
   #goneSinceMs: number | undefined;
   #isClosed = false;
 
-  constructor(shelf: LiveShelf, options: ObjectlessOptions, hasSmallRuns: () => boolean) {
-    this.#shelf = shelf;
+  constructor(liveRuns: LiveCanvasRuns, options: ObjectlessOptions, hasSmallRuns: () => boolean) {
+    this.#liveRuns = liveRuns;
     this.#options = options;
     this.#hasSmallRuns = hasSmallRuns;
   }
@@ -64,7 +64,7 @@ export class HandOvers {
 
   /** Call it after each change of a live run, or of a Workflow with the run's name. */
   onRunChanged(name: string): void {
-    const run = this.#shelf.runs.get(name);
+    const run = this.#liveRuns.runs.get(name);
     const isWanted = run !== undefined && (this.hasPassed(run) || run.objectless.isWanted === true);
     const known = this.#wanted.get(name);
     if (known !== undefined && (!isWanted || known !== run.metadata.uid))
@@ -81,7 +81,7 @@ export class HandOvers {
   goOn(): void {
     for (const [name, uid] of this.#wanted) {
       if (this.#working >= atOnce || this.#isClosed) return;
-      const run = this.#shelf.runs.get(name);
+      const run = this.#liveRuns.runs.get(name);
       if (run === undefined || (this.#notBeforeMs.get(uid) ?? 0) > this.#options.timers.nowMs()) continue;
       if (this.hasPassed(run)) this.#remove(run);
       else void this.#try(run);
@@ -95,7 +95,7 @@ export class HandOvers {
   /** Removes a promoted run from the live set. After a failure, `goOn` retries. */
   #remove({ metadata: { name, uid } }: ObjectlessRun): void {
     this.#notBeforeMs.set(uid, this.#options.timers.nowMs() + againMs);
-    this.#shelf
+    this.#liveRuns
       .change(name, (run) => (run?.metadata.uid === uid ? { is: 'Remove', name } : undefined))
       .catch(() => undefined);
   }
@@ -128,7 +128,7 @@ export class HandOvers {
     this.#goneSinceMs ??= nowMs;
     if (this.#hasSmallRuns() && nowMs - this.#goneSinceMs < smallRunsComeMs) return;
     this.#goneSinceMs = undefined;
-    await this.#shelf.abandon();
+    await this.#liveRuns.abandon();
   }
 
   async #handOver(run: ObjectlessRun): Promise<void> {
@@ -144,13 +144,13 @@ export class HandOvers {
         { workflow: keyOf(run), why: made.why },
         'the API server refuses the Workflow; its run stays without one',
       );
-      await this.#shelf.change(name, (now) => now && { is: 'Change', run: withRefusal(now, made.why) });
+      await this.#liveRuns.change(name, (now) => now && { is: 'Change', run: withRefusal(now, made.why) });
       return;
     }
     if (this.#wanted.get(name) !== uid || this.#isClosed) return;
     this.#frozen.add(uid);
-    await this.#shelf.agree();
-    const latest = this.#shelf.runs.get(name);
+    await this.#liveRuns.agree();
+    const latest = this.#liveRuns.runs.get(name);
     if (latest?.metadata.uid === uid) await passRunTo(made.workflow, latest, this.#options);
   }
 }

@@ -24,7 +24,7 @@ interface Pending {
   readonly done: PromiseWithResolvers<boolean>;
 }
 
-export interface LiveShelfOptions {
+export interface LiveCanvasRunsOptions {
   readonly nowMs: () => number;
   /** Generates a unique revision string. */
   readonly newRevision: () => string;
@@ -36,8 +36,8 @@ export interface LiveShelfOptions {
  * If Redis has another revision than expected, somebody else has written or data was lost. Memory and Redis then each
  * get the runs that they lack. A run that is restored needlessly is found to have ended, and ends again.
  */
-export class LiveShelf {
-  readonly #options: LiveShelfOptions;
+export class LiveCanvasRuns {
+  readonly #options: LiveCanvasRunsOptions;
   readonly #runs = new Map<string, ObjectlessRun>();
   readonly #pending: Pending[] = [];
   /** The UIDs of abandoned runs whose deletion Redis has not confirmed, by name. */
@@ -48,7 +48,7 @@ export class LiveShelf {
   #revision: string | undefined;
   #isWriting = false;
 
-  constructor(options: LiveShelfOptions) {
+  constructor(options: LiveCanvasRunsOptions) {
     this.#options = options;
   }
 

@@ -15,7 +15,7 @@ import type { RecordStore } from '#io/sent-canvases/record-store.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 import { withSpec, withStatus } from './changed-run.ts';
 import { ConnectionRuns } from './connection-runs.ts';
-import type { LiveShelf } from './live-shelf.ts';
+import type { LiveCanvasRuns } from './live-shelf.ts';
 import { newRunOf, type NewRun } from './new-run.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { tagIn, tagOf } from './objectless-uid.ts';
@@ -285,12 +285,12 @@ export class ObjectlessRuns {
   }
 }
 
-function liveUidsOf(shelf: LiveShelf | undefined): readonly string[] {
+function liveUidsOf(shelf: LiveCanvasRuns | undefined): readonly string[] {
   return [...(shelf?.runs.values() ?? [])].map(({ metadata }) => metadata.uid);
 }
 
 async function keptIn(
-  shelf: LiveShelf,
+  shelf: LiveCanvasRuns,
   store: ObjectlessStore,
   uids: readonly string[],
   kind: 'Live' | 'Any',

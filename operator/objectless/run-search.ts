@@ -2,21 +2,21 @@
 // CanvasRun looks new until its status names the run, so it must wait until the live runs have been reloaded from
 // Redis.
 import type { Timers } from '#core/base/timers.ts';
-import type { LiveShelf } from './live-shelf.ts';
+import type { LiveCanvasRuns } from './live-shelf.ts';
 
 const againMs = 500;
 
 /** Tracks the Workflows for which the live runs have been reloaded. */
 export class RunSearch {
-  readonly #shelf: Pick<LiveShelf, 'agree' | 'store'>;
+  readonly #liveRuns: Pick<LiveCanvasRuns, 'agree' | 'store'>;
   readonly #timers: Pick<Timers, 'after'>;
   readonly #onSearched: () => void;
   readonly #searched = new Set<string>();
   #wanted = new Set<string>();
   #isSearching = false;
 
-  constructor(shelf: Pick<LiveShelf, 'agree' | 'store'>, timers: Pick<Timers, 'after'>, onSearched: () => void) {
-    [this.#shelf, this.#timers, this.#onSearched] = [shelf, timers, onSearched];
+  constructor(liveRuns: Pick<LiveCanvasRuns, 'agree' | 'store'>, timers: Pick<Timers, 'after'>, onSearched: () => void) {
+    [this.#liveRuns, this.#timers, this.#onSearched] = [liveRuns, timers, onSearched];
   }
 
   /**
@@ -24,7 +24,7 @@ export class RunSearch {
    * when `onSearched` fires.
    */
   isDone(uid: string): boolean {
-    if (this.#searched.has(uid) || this.#shelf.store === undefined) return true;
+    if (this.#searched.has(uid) || this.#liveRuns.store === undefined) return true;
     this.#wanted.add(uid);
     if (!this.#isSearching) void this.#search();
     return false;
@@ -34,7 +34,7 @@ export class RunSearch {
     const uids = this.#wanted;
     [this.#wanted, this.#isSearching] = [new Set(), true];
     try {
-      await this.#shelf.agree();
+      await this.#liveRuns.agree();
       for (const uid of uids) this.#searched.add(uid);
     } catch {
       await new Promise<void>((resolve) => void this.#timers.after(againMs, resolve));

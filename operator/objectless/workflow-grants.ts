@@ -11,7 +11,7 @@ import type { RunAudit } from '../sent-canvases/run-audit.ts';
 import { promote } from '../sent-canvases/take-over.ts';
 import { Allowance } from './allowance.ts';
 import type { HandOvers } from './hand-overs.ts';
-import type { LiveShelf } from './live-shelf.ts';
+import type { LiveCanvasRuns } from './live-shelf.ts';
 import { remainingWorkflowQuota, isRunning } from './object-places.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { WorkedTimes } from './worked-times.ts';
@@ -30,7 +30,7 @@ interface Candidate {
 export class WorkflowGrants {
   readonly #ref: ConnectionRef;
   readonly #options: ObjectlessOptions;
-  readonly #shelf: LiveShelf;
+  readonly #liveRuns: LiveCanvasRuns;
   readonly #handOvers: HandOvers;
   readonly #worked = new WorkedTimes();
   readonly #allowance = new Allowance();
@@ -40,9 +40,9 @@ export class WorkflowGrants {
   constructor(
     ref: ConnectionRef,
     options: ObjectlessOptions,
-    { shelf, handOvers }: { shelf: LiveShelf; handOvers: HandOvers },
+    { shelf, handOvers }: { shelf: LiveCanvasRuns; handOvers: HandOvers },
   ) {
-    [this.#ref, this.#options, this.#shelf, this.#handOvers] = [ref, options, shelf, handOvers];
+    [this.#ref, this.#options, this.#liveRuns, this.#handOvers] = [ref, options, shelf, handOvers];
   }
 
   /**
@@ -52,15 +52,15 @@ export class WorkflowGrants {
    */
   promoteDue(audit: RunAudit | undefined): void {
     const { reflectors } = this.#options;
-    const unwanted = [...this.#shelf.runs.values()].filter(({ objectless }) => objectless.isWanted !== true);
+    const unwanted = [...this.#liveRuns.runs.values()].filter(({ objectless }) => objectless.isWanted !== true);
     const isLeft = unwanted.length > 0 && queuesOf(reflectors, this.#ref).length === 0;
     const goingOn = unwanted.filter(({ status }) => status?.finishedAt === undefined);
     const long = this.#long(goingOn, audit);
     if (this.#handOvers.areRefused) return;
     const reserveQuota = this.#newQuotaTracker();
-    this.#allow(isLeft ? unwanted.map((run) => this.#onShelf(run)) : long, reserveQuota);
+    this.#allow(isLeft ? unwanted.map((run) => this.#candidateOf(run)) : long, reserveQuota);
     for (const run of goingOn)
-      if (run.objectless.isOwed === true && reserveQuota(queueOf(run), 1)) this.#onShelf(run).want();
+      if (run.objectless.isOwed === true && reserveQuota(queueOf(run), 1)) this.#candidateOf(run).want();
     if (audit !== undefined) this.#payOwed(audit, reserveQuota);
   }
 
@@ -73,10 +73,10 @@ export class WorkflowGrants {
       if ((await audit?.takeOver(name, promote)) === true) return;
       const ended = await store.read(name);
       // An older release that does not know promised runs may have dropped this one.
-      if (ended === undefined) await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
+      if (ended === undefined) await this.#liveRuns.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
       if (ended === undefined || isLive(ended)) return;
       const run = promote({ ...ended, objectless: { ...ended.objectless, toldRev: ended.status?.rev } });
-      await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Restore', run }));
+      await this.#liveRuns.change(name, (live) => (live ? undefined : { is: 'Restore', run }));
     };
     await Promise.all(names.slice(0, Math.max(0, capacity)).map(pay));
   }
@@ -92,7 +92,7 @@ export class WorkflowGrants {
   #long(runs: readonly ObjectlessRun[], audit: RunAudit | undefined): readonly Candidate[] {
     const timed = runs
       .filter(({ objectless }) => objectless.isOwed !== true)
-      .map((run) => ({ run, slots: this.#slotsOf(run.metadata.uid), ...this.#onShelf(run) }));
+      .map((run) => ({ run, slots: this.#slotsOf(run.metadata.uid), ...this.#candidateOf(run) }));
     const driven = [...(audit?.inspector.longRuns ?? [])].map((watch) => ({
       queue: watch.taskQueue,
       want: () => audit?.inspector.longRuns.delete(watch) === true && this.#promote(watch.name, watch.taskQueue, audit),
@@ -113,11 +113,11 @@ export class WorkflowGrants {
   }
 
   /** Makes a candidate of a run in the engine. After a failure the next poll finds the run again. */
-  #onShelf(run: ObjectlessRun): Candidate {
+  #candidateOf(run: ObjectlessRun): Candidate {
     const change = (now: ObjectlessRun | undefined) => now && ({ is: 'Change', run: promote(now) } as const);
     return {
       queue: queueOf(run),
-      want: () => void this.#shelf.change(run.metadata.name, change).catch(() => undefined),
+      want: () => void this.#liveRuns.change(run.metadata.name, change).catch(() => undefined),
     };
   }
 
@@ -134,7 +134,7 @@ export class WorkflowGrants {
     const [{ taskQueues, workflows }, { namespace }] = [this.#options.reflectors, this.#ref];
     const queue = taskQueues.get(`${namespace}/${name}`);
     if (queue === undefined) return Infinity;
-    const coming = [...this.#shelf.runs.values()].filter(({ objectless }) => objectless.isWanted === true);
+    const coming = [...this.#liveRuns.runs.values()].filter(({ objectless }) => objectless.isWanted === true);
     const all = [...coming, ...workflows.expected.list(), ...workflows.group(namespace)];
     const own = all.filter((each) => isLive(each) && each.metadata.namespace === namespace && queueOf(each) === name);
     const live = [...new Map(own.map((each) => [each.metadata.name, each])).values()];

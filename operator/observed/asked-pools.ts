@@ -2,30 +2,30 @@
 // reports how the app routes its tasks. Canvas intake adds the requests, and the WorkerPool controller reads them.
 
 /** A request expires after this time, so that no pod keeps running for a canvas that was revoked. */
-const wishMs = 15_000;
+const requestTtlMs = 15_000;
 
 /** The pools with a pending request for a pod. */
 export class AskedPools {
-  readonly #wishes = new Map<string, NodeJS.Timeout>();
+  readonly #requests = new Map<string, NodeJS.Timeout>();
   readonly #listeners = new Set<(key: string) => void>();
 
   /** Whether the pool with this `namespace/name` needs a pod. */
   has(key: string): boolean {
-    return this.#wishes.has(key);
+    return this.#requests.has(key);
   }
 
   /** Requests a pod, or renews the request. Call it repeatedly while the pod is needed. */
   ask(key: string): void {
-    const known = this.#wishes.get(key);
+    const known = this.#requests.get(key);
     if (known !== undefined) {
       known.refresh();
       return;
     }
     const end = (): void => {
-      this.#wishes.delete(key);
+      this.#requests.delete(key);
       this.#notify(key);
     };
-    this.#wishes.set(key, setTimeout(end, wishMs).unref());
+    this.#requests.set(key, setTimeout(end, requestTtlMs).unref());
     this.#notify(key);
   }
 

@@ -1,6 +1,6 @@
 // Groups the workers of a queue by pod template, since pods of one template have the same tasks. When a worker does not
 // know a task, the operator compares these groups to decide whether another one may know it.
-import { type Crew, mayKnow } from '#core/routing/where-known.ts';
+import { type WorkerGroup, mayKnow } from '#core/routing/where-known.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { AskedTask } from '#io/brokers/broker-depths.ts';
@@ -10,7 +10,7 @@ import { isLivePod } from './pod-facts.ts';
 import { resolvePoolQueues } from './pool-queues.ts';
 import type { Reflectors } from './reflectors.ts';
 
-export interface CrewDeps {
+export interface WorkerGroupDeps {
   readonly reflectors: Pick<Reflectors, 'workerPools' | 'taskQueues' | 'deployments' | 'pods'>;
   /** The image for pools that name none. */
   readonly defaultImage: string;
@@ -24,7 +24,7 @@ export interface AskedQueue {
 }
 
 /** Pods from the same template, whose workers therefore know the same tasks. */
-interface Team extends Omit<Crew, 'hasRefused'> {
+interface Team extends Omit<WorkerGroup, 'hasRefused'> {
   readonly podUids: readonly string[];
 }
 
@@ -32,7 +32,7 @@ interface Team extends Omit<Crew, 'hasRefused'> {
  * Returns a function that lists the worker groups of a queue, including those that its pools are about to start. It is
  * a snapshot: it examines each queue once, and can be called any number of times.
  */
-export function crewsOn(ref: ConnectionRef, deps: CrewDeps): (asked: AskedQueue) => readonly Crew[] {
+export function workerGroupsOn(ref: ConnectionRef, deps: WorkerGroupDeps): (asked: AskedQueue) => readonly WorkerGroup[] {
   const known = new Map<string, readonly Team[]>();
   return ({ queue, refusedBy }) => {
     const teams = known.get(queue) ?? teamsOf(ref, queue, deps);
@@ -43,7 +43,7 @@ export function crewsOn(ref: ConnectionRef, deps: CrewDeps): (asked: AskedQueue)
   };
 }
 
-function teamsOf(ref: ConnectionRef, queue: string, { reflectors, defaultImage }: CrewDeps): readonly Team[] {
+function teamsOf(ref: ConnectionRef, queue: string, { reflectors, defaultImage }: WorkerGroupDeps): readonly Team[] {
   const { workerPools, deployments, pods } = reflectors;
   return workerPools.group(ref.namespace).flatMap((pool) => {
     const isServing = queuesServed(pool, ref, reflectors).includes(queue);
@@ -59,7 +59,7 @@ function teamsOf(ref: ConnectionRef, queue: string, { reflectors, defaultImage }
 export function queuesServed(
   pool: WorkerPool,
   ref: ConnectionRef,
-  { taskQueues }: CrewDeps['reflectors'],
+  { taskQueues }: WorkerGroupDeps['reflectors'],
 ): readonly string[] {
   const served = resolvePoolQueues(pool, (name) => taskQueues.get(`${ref.namespace}/${name}`));
   return served.ok && served.value.ref.name === ref.name ? served.value.queueNames : [];
@@ -69,7 +69,7 @@ export function queuesServed(
 export function isAskedFor(
   pool: WorkerPool,
   { ref, asked }: { readonly ref: ConnectionRef; readonly asked: readonly AskedTask[] },
-  deps: CrewDeps,
+  deps: WorkerGroupDeps,
 ): boolean {
   const key = keyOf(pool);
   const served = new Set(queuesServed(pool, ref, deps.reflectors));
@@ -81,10 +81,10 @@ export function isAskedFor(
     refusals.set(about, refusal);
     refusal.refusedBy.add(podUid);
   }
-  const crewsOf = crewsOn(ref, deps);
+  const groupsOf = workerGroupsOn(ref, deps);
   return [...refusals.values()].some((refusal) => {
-    const crews = crewsOf(refusal);
-    return crews.some((crew) => crew.pool === key && mayKnow(crew, crews));
+    const groups = groupsOf(refusal);
+    return groups.some((group) => group.pool === key && mayKnow(group, groups));
   });
 }
 

@@ -5,11 +5,11 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { PoolApps } from '#io/brokers/declared-tasks.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
-import { imageOf, isTurning, queuesServed, type CrewDeps } from './crews.ts';
+import { imageOf, isTurning, queuesServed, type WorkerGroupDeps } from './crews.ts';
 import type { Pod } from './observed-objects.ts';
 import { isLivePod } from './pod-facts.ts';
 
-type Observed = CrewDeps['reflectors'];
+type Observed = WorkerGroupDeps['reflectors'];
 
 /** A cache of `appOf`, which is called for each canvas. */
 const apps = new WeakMap<WorkerPool['spec'], string>();

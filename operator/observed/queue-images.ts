@@ -3,10 +3,10 @@
 import { podOf } from '#core/attempts/note-batch.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
-import { imageOf, type CrewDeps } from './crews.ts';
+import { imageOf, type WorkerGroupDeps } from './crews.ts';
 import { currentPodsOf } from './pool-apps.ts';
 
-type Observed = CrewDeps['reflectors'];
+type Observed = WorkerGroupDeps['reflectors'];
 
 /** The images of the workers of a namespace's TaskQueues, under the names that their WorkerPools use. */
 export class QueueImages {

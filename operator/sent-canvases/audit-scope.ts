@@ -3,7 +3,7 @@
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
-import type { LiveShelf } from '../objectless/live-shelf.ts';
+import type { LiveCanvasRuns } from '../objectless/live-shelf.ts';
 import type { ObjectlessOptions } from '../objectless/objectless-options.ts';
 import { queuesOf } from '../observed/routed-queue.ts';
 import type { RunEngine } from '../runs/run-engine.ts';
@@ -16,7 +16,7 @@ export interface AuditScope extends Pick<
   readonly connection: OpenConnection;
   readonly engine: RunEngine;
   readonly store: ObjectlessStore;
-  readonly shelf: LiveShelf;
+  readonly shelf: LiveCanvasRuns;
 }
 
 export function readingContextOf({ connection: { ref, broker }, reflectors }: AuditScope): ReadingContext {

@@ -2,7 +2,7 @@
 // operator's memory there, so runs beyond its capacity wait in Redis. Each queue may always have some runs in the
 // engine, so that runs which wait for one queue never block those of another.
 import type { BacklogEntry } from '#io/sent-canvases/record-store.ts';
-import type { LiveShelf } from '../objectless/live-shelf.ts';
+import type { LiveCanvasRuns } from '../objectless/live-shelf.ts';
 
 /** The backlog queue of runs that the engine will end soon, such as failed ones. No real queue has this name. */
 export const ENDING = '';
@@ -15,7 +15,7 @@ const DUE_SOON_MS = 30_000;
 const MAX_RUNS_BEFORE_EARLY = 1_000;
 
 export class EngineCapacity {
-  readonly #shelf: Pick<LiveShelf, 'runs'>;
+  readonly #liveRuns: Pick<LiveCanvasRuns, 'runs'>;
   readonly #hasCapacity: (more: number) => boolean;
   /** The runs that were admitted and have not arrived yet. */
   readonly #arriving = new Set<string>();
@@ -23,8 +23,8 @@ export class EngineCapacity {
   readonly #onReserve = new Map<string, Set<string>>();
 
   /** `hasCapacity` returns whether the operator has memory for `more` additional runs. */
-  constructor(shelf: Pick<LiveShelf, 'runs'>, hasCapacity: (more: number) => boolean) {
-    this.#shelf = shelf;
+  constructor(liveRuns: Pick<LiveCanvasRuns, 'runs'>, hasCapacity: (more: number) => boolean) {
+    this.#liveRuns = liveRuns;
     this.#hasCapacity = hasCapacity;
   }
 
@@ -36,7 +36,7 @@ export class EngineCapacity {
     const more = this.#arriving.size + 1;
     const isAdmitted =
       dueAtMs > nowMs + DUE_SOON_MS
-        ? !isFull && this.#shelf.runs.size + more <= MAX_RUNS_BEFORE_EARLY
+        ? !isFull && this.#liveRuns.runs.size + more <= MAX_RUNS_BEFORE_EARLY
         : (!isFull && this.#hasCapacity(queue === ENDING ? more - RESERVE_FOR_ENDING : more)) ||
           this.#reserve(queue, name);
     if (isAdmitted) this.#arriving.add(name);
@@ -51,7 +51,7 @@ export class EngineCapacity {
   /** Frees the reserves of runs that have left the engine. */
   prune(): void {
     for (const [queue, names] of this.#onReserve) {
-      for (const name of names) if (!this.#arriving.has(name) && !this.#shelf.runs.has(name)) names.delete(name);
+      for (const name of names) if (!this.#arriving.has(name) && !this.#liveRuns.runs.has(name)) names.delete(name);
       if (names.size === 0) this.#onReserve.delete(queue);
     }
   }

@@ -17,7 +17,7 @@ import { logLimits } from '#core/logs/kept-log.ts';
 import { ignoredHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
 import {
-  BELL_BYTES, BELL_SECONDS, ORPHANED_SECONDS,
+  MAX_WAKE_LIST_LENGTH, BELL_SECONDS, ORPHANED_SECONDS,
   BrokerKeys,
   MARKED_SECONDS,
   MAX_REVOKE_AGE_MS,
@@ -118,15 +118,15 @@ const keys = new BrokerKeys('');
 const constants: Readonly<Record<string, number | string>> = {
   PROTOCOL_HEADERS: protocolHeaders.join(' '),
   IGNORED_HEADERS: ignoredHeaders.join(' '),
-  ...{ BELL_BYTES, CATCH_UP_MS, HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, MARK_LENGTH: markLength },
+  ...{ BELL_BYTES: MAX_WAKE_LIST_LENGTH, CATCH_UP_MS, HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, MARK_LENGTH: markLength },
   ...{ FETCHED_BYTES: limits.fetchedBytes, DROPS_KEY: keys.drops, KEY_HEADER: keyHeader },
   ...{ GIVEN_VALUES_TASK: givenValuesTask, GIVEN_LISTS_TASK: givenListsTask, GIVEN_VALUES_HEADER: givenValuesHeader },
   ...{ MESSAGES_A_CALL, REVOKED_MS, SCHEDULE_KEY: keys.schedule, MARKED_KEY: keys.marked, RULES_KEY: keys.traffic },
   ...{ LINES_KEY: keys.keyQueues('').slice(0, -1), LINED_QUEUES_KEY: keys.keyedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
-  ...{ BELL_KEY: keys.bell(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
+  ...{ BELL_KEY: keys.wakeList(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
   ...{ YIELDED_HEADER: yieldedHeader, UNBEGUN_HEADER: unbegunHeader, DEATHS_HEADER: deathsHeader },
   ...{ PARKED_KEY: keys.parked(''), PARKED_QUEUES_KEY: keys.parkedQueues, UNPARKED_KEY: keys.unparked('') },
-  ...{ WISHES_KEY: keys.wishes, UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
+  ...{ WISHES_KEY: keys.queueDeclarations, UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
   BELL_SECONDS,
   ORPHANED_SECONDS,
   MARKED_SECONDS,

@@ -91,8 +91,8 @@ export class Repository {
     const realm = new URL(field('realm'));
     if (realm.protocol !== 'https:' && this.#root.protocol === 'https:')
       throw new Error(`${this.name.host} asks for a login at ${realm.href}, which has no TLS`);
-    const wish = { service: field('service'), scope: `repository:${this.name.repository}:${this.#access}` };
-    const answer = await askForToken(realm, wish, login);
+    const tokenParams = { service: field('service'), scope: `repository:${this.name.repository}:${this.#access}` };
+    const answer = await askForToken(realm, tokenParams, login);
     if (!answer.ok) throw await this.#refusal(answer);
     const { token, access_token } = (await answer.json()) as { token?: string; access_token?: string };
     return `Bearer ${token ?? access_token ?? ''}`;
@@ -114,13 +114,13 @@ function basicOf(login: Login | undefined): { readonly authorization?: string } 
   return { authorization: `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}` };
 }
 
-function askForToken(realm: URL, wish: Readonly<Record<string, string>>, login: Login | undefined): Promise<Response> {
+function askForToken(realm: URL, tokenParams: Readonly<Record<string, string>>, login: Login | undefined): Promise<Response> {
   if (login !== undefined && 'refreshToken' in login) {
     const grant = { grant_type: 'refresh_token', refresh_token: login.refreshToken, client_id: 'arpeggio' };
-    return send(realm, { method: 'POST', body: new URLSearchParams({ ...wish, ...grant }) });
+    return send(realm, { method: 'POST', body: new URLSearchParams({ ...tokenParams, ...grant }) });
   }
   const url = new URL(realm);
-  for (const [name, value] of Object.entries(wish)) url.searchParams.set(name, value);
+  for (const [name, value] of Object.entries(tokenParams)) url.searchParams.set(name, value);
   return send(url, { headers: basicOf(login) });
 }
 

@@ -34,7 +34,7 @@ export class RedisSender {
     const name = `${isForOperator} ${list}`;
     let calls = this.#open.get(name);
     if (calls === undefined) {
-      const destination = [queue, list, this.#keys.bell(queue), isForOperator ? this.#keys.traffic : ''];
+      const destination = [queue, list, this.#keys.wakeList(queue), isForOperator ? this.#keys.traffic : ''];
       calls = new JoinedCalls(async (texts) => {
         // Drop the entry, because a program may use an unbounded number of queues.
         this.#open.delete(name);

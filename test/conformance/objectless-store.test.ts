@@ -7,7 +7,7 @@ import {
   rememberedMs,
   type ObjectlessStore,
   type ObjectlessWrite,
-  type Shelf,
+  type CanvasRunList,
 } from '#io/objectless/objectless-store.ts';
 import { objectlessKey, RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
 import { MemoryChordCounter } from '#io/results/memory/memory-chord-counter.ts';
@@ -43,7 +43,7 @@ const ended = (name: string, state: string, expiresAtMs = 1e6): ObjectlessWrite[
   add(name),
   { is: 'End', run: runOf(name, state), expiresAtMs },
 ];
-const namesOn = async (store: ObjectlessStore, shelf: Shelf): Promise<string[]> =>
+const namesOn = async (store: ObjectlessStore, shelf: CanvasRunList): Promise<string[]> =>
   (await store.list(shelf, { most: 100 })).map(({ run }) => run.metadata.name);
 
 describe.each([

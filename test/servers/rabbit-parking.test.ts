@@ -8,7 +8,7 @@ import type { KeyRules } from '#core/traffic/key-rules.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { messageId } from '#io/brokers/message-text.ts';
-import type { QueueWish } from '#io/brokers/operator-broker.ts';
+import type { QueueDeclaration } from '#io/brokers/operator-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { callOf } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
 import { ParkMessages } from '#io/brokers/rabbitmq/parking/park-messages.ts';
@@ -40,7 +40,7 @@ function connect(address = rabbit.address): AmqpTransport {
 }
 
 /** A queue with rules by key. The first letter of an id is the key of its message. */
-async function lab(rules: Partial<KeyRules> = {}, wish: Omit<QueueWish, 'queue'> = {}, address = rabbit.address) {
+async function lab(rules: Partial<KeyRules> = {}, wish: Omit<QueueDeclaration, 'queue'> = {}, address = rabbit.address) {
   labs += 1;
   const [queue, prefix, client, transport] = [`q${labs}`, `lab${labs}:`, redis.client(), connect()];
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });

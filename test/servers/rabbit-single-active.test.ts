@@ -10,7 +10,7 @@ import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transpor
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
 import { SingleActiveQueues } from '#io/brokers/rabbitmq/single-active-queues.ts';
-import { WishedQueues } from '#io/brokers/rabbitmq/wished-queues.ts';
+import { DeclaredQueues } from '#io/brokers/rabbitmq/wished-queues.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -51,7 +51,7 @@ async function lab(type: 'classic' | 'quorum', byApp = false) {
   labs += 1;
   const [queue, prefix, client, transport] = [`q${labs}`, `lab${labs}:`, redis.client(), connect()];
   const wish = { queue, type, arguments: { 'x-single-active-consumer': true } };
-  const wished = new WishedQueues({ transport, client, prefix });
+  const wished = new DeclaredQueues({ transport, client, prefix });
   await (byApp ? connect().prepare(wish) : wished.make(wish));
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });
   const broker = operatorBrokerOnRabbit({ transport, books, client, prefix, settleMs: 0 });

@@ -4,7 +4,7 @@ import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
-import { WishedQueues } from '#io/brokers/rabbitmq/wished-queues.ts';
+import { DeclaredQueues } from '#io/brokers/rabbitmq/wished-queues.ts';
 import { Settler } from '#worker/runtime/settler.ts';
 import { amqpMessage as message } from '../support/amqp-messages.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
@@ -28,7 +28,7 @@ const declare = (queue: string, args: object = {}): Promise<unknown> =>
 interface Place {
   readonly transport: AmqpTransport;
   readonly worker: RabbitConsumer;
-  readonly queues: WishedQueues;
+  readonly queues: DeclaredQueues;
 }
 
 async function openWorker(queue: string): Promise<Place> {
@@ -39,7 +39,7 @@ async function openWorker(queue: string): Promise<Place> {
   const about = { client, openBlocking: () => redis.client(), db: 0, prefix, resultPrefix: '', results };
   const worker = await openRabbitConsumer({ ...about, queues: [queue], podUid: queue, transport });
   ends.push(() => worker.end());
-  return { transport, worker, queues: new WishedQueues({ transport, client, prefix }) };
+  return { transport, worker, queues: new DeclaredQueues({ transport, client, prefix }) };
 }
 
 async function takenBy(worker: RabbitConsumer, count: number): Promise<readonly Delivery[]> {

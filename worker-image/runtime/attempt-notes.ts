@@ -80,7 +80,7 @@ export class AttemptEventReporter {
     if (attempt === undefined) return;
     this.#running.delete(delivery);
     if (end === undefined) {
-      this.#batches.owesRollCall = true;
+      this.#batches.needsRollCall = true;
       return;
     }
     if (attempt.note.mergedInto === undefined) attempt.traceback = traceback ?? undefined;
@@ -114,7 +114,7 @@ export class AttemptEventReporter {
     this.#stopTimer ??= this.#options.after(eventTimes.batchMs, () => {
       void this.#write().then(() => {
         this.#stopTimer = undefined;
-        const owesRollCall = this.#batches.owesRollCall && !this.#isClosed;
+        const owesRollCall = this.#batches.needsRollCall && !this.#isClosed;
         if (this.#changed.length > 0 || this.#running.size > 0 || owesRollCall) this.#writeLater();
       });
     });

@@ -22,7 +22,7 @@ export class AttemptEventBatcher {
   /** The tracebacks since the last roll call: the task and the type of error of each. */
   #tracebacks: string[] = [];
   /** True while the operator may show an attempt as running whose end will never be reported. */
-  owesRollCall = false;
+  needsRollCall = false;
 
   constructor(writer: EventBatchWriter) {
     this.#writer = writer;
@@ -30,14 +30,14 @@ export class AttemptEventBatcher {
   }
 
   make(changed: readonly ReportedAttempt[], running: RunningAttempts, atMs: number): AttemptEventBatch[] {
-    const isNeeded = changed.length > 0 || running.size > 0 || this.owesRollCall;
-    const isRollCall = isNeeded && Math.abs(atMs - this.#rollCallAtMs) >= eventTimes.rollCallMs;
-    if (isRollCall) [this.#rollCallAtMs, this.#tracebacks, this.owesRollCall] = [atMs, [], false];
+    const isNeeded = changed.length > 0 || running.size > 0 || this.needsRollCall;
+    const isRollCall = isNeeded && Math.abs(atMs - this.#rollCallAtMs) >= eventTimes.snapshotIntervalMs;
+    if (isRollCall) [this.#rollCallAtMs, this.#tracebacks, this.needsRollCall] = [atMs, [], false];
     const batches: AttemptEventBatch[] = [];
     for (let at = 0; at < Math.max(changed.length, Number(isRollCall)); at += eventLimits.inBatch) {
-      const hasRoll = isRollCall && at + eventLimits.inBatch >= changed.length && running.size <= eventLimits.inRollCall;
-      const roll = hasRoll ? [...running.values()].map(({ note }) => note) : undefined;
-      batches.push(this.#batchOf(changed.slice(at, at + eventLimits.inBatch), roll, atMs));
+      const listsRunning = isRollCall && at + eventLimits.inBatch >= changed.length && running.size <= eventLimits.inRollCall;
+      const runningEvents = listsRunning ? [...running.values()].map(({ note }) => note) : undefined;
+      batches.push(this.#batchOf(changed.slice(at, at + eventLimits.inBatch), runningEvents, atMs));
     }
     return batches;
   }
@@ -45,7 +45,7 @@ export class AttemptEventBatcher {
   /** Makes the next batch say that events were lost since this time. */
   recordLoss(sinceMs: number): void {
     this.#lostSinceMs = Math.min(this.#lostSinceMs ?? Infinity, Math.floor(sinceMs));
-    this.owesRollCall = true;
+    this.needsRollCall = true;
   }
 
   #batchOf(attempts: readonly ReportedAttempt[], running: readonly AttemptEvent[] | undefined, atMs: number): AttemptEventBatch {

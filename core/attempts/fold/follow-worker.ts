@@ -78,7 +78,7 @@ const states: Readonly<Record<Exclude<AttemptState, 'Begun'>, TaskAttemptState>>
  * A snapshot of running attempts may miss those that began up to this long before it, because an attempt can start
  * while the worker builds the snapshot.
  */
-export const rollCallTakesMs = 2_000;
+export const snapshotMarginMs = 2_000;
 
 /** Applies the batches of one worker, oldest first. Each attempt ends only once. */
 export function followWorker(
@@ -171,7 +171,7 @@ class WorkerAttempts {
     }
     if (running === undefined) return;
     const end = { state: 'Unknown', endedAtMs: atMs, error: undefined, untilMs: undefined } as const;
-    this.giveUp(atMs - rollCallTakesMs, end, new Set(running.map(keyOf)));
+    this.giveUp(atMs - snapshotMarginMs, end, new Set(running.map(keyOf)));
   }
 
   /** Ends the attempts that began before `beforeMs`, except those in `spared`, and returns them. */

@@ -10,7 +10,7 @@ import type { EndedAttempt } from './recorded-attempt.ts';
  * A busy worker that has missed three snapshots of its running attempts is considered dead, unless its lease says
  * otherwise.
  */
-export const silentAfterMs = 3 * eventTimes.rollCallMs;
+export const silentAfterMs = 3 * eventTimes.snapshotIntervalMs;
 
 export interface WorkerSigns {
   readonly hasPod: boolean;

@@ -27,7 +27,7 @@ export class MemoryBroker implements Broker {
   readonly #lists = new Map<string, string[]>();
   readonly #held = new Map<string, Delivery>();
   readonly #counters = new Map<string, number>();
-  readonly #bells = new Set<() => void>();
+  readonly #wakeListeners = new Set<() => void>();
   readonly #obeying = new Set<ObeyingWorker>();
   /** Until when each pod is cordoned. */
   readonly #cordonedUntilMs = new Map<string, number>();
@@ -225,8 +225,8 @@ export class MemoryBroker implements Broker {
 
   /** Calls `call` at every publication. Returns a function that unsubscribes. */
   onRing(call: () => void): () => void {
-    this.#bells.add(call);
-    return () => this.#bells.delete(call);
+    this.#wakeListeners.add(call);
+    return () => this.#wakeListeners.delete(call);
   }
 
   /** Passes remote control requests to a worker. Returns a function that unsubscribes. */
@@ -242,6 +242,6 @@ export class MemoryBroker implements Broker {
   }
 
   #ring(): void {
-    for (const call of this.#bells) queueMicrotask(call);
+    for (const call of this.#wakeListeners) queueMicrotask(call);
   }
 }

@@ -173,7 +173,7 @@ export class ActiveQueues {
   /** Reads the queue arguments that the operator has stored for each TaskQueue. */
   async #readArguments(queues: readonly string[]): Promise<void> {
     const { client, transport } = this.#options;
-    const texts = queues.length === 0 ? [] : await answered(client.hmget(this.#keys.wishes, ...queues));
+    const texts = queues.length === 0 ? [] : await answered(client.hmget(this.#keys.queueDeclarations, ...queues));
     for (const [at, queue] of queues.entries())
       transport.updateSingleActive({ ...(JSON.parse(texts[at] ?? '{}') as Omit<QueueWish, 'queue'>), queue });
   }

@@ -10,7 +10,7 @@ import { dial } from './dial.ts';
 import { failureFinder } from './failure-finder.ts';
 import { LiveChannel } from './live-channel.ts';
 import { LiveConnection } from './live-connection.ts';
-import type { QueueWish } from '../operator-broker.ts';
+import type { QueueDeclaration } from '../operator-broker.ts';
 import { compareQueue, prepareQueue } from './prepare-queue.ts';
 import { Publisher, type AmqpPublication, type Fate } from './publisher.ts';
 import { purgeQueue } from './purge-queue.ts';
@@ -21,7 +21,7 @@ import { SingleActiveQueues } from './single-active-queues.ts';
 
 export type { AmqpDelivery, AmqpFeed } from './queues-feed.ts';
 export type { AmqpPublication, Fate } from './publisher.ts';
-export type { QueueWish } from '../operator-broker.ts';
+export type { QueueDeclaration as QueueWish } from '../operator-broker.ts';
 
 /**
  * One virtual host of a RabbitMQ. It connects on first use, and reconnects indefinitely. Methods that return a promise
@@ -39,16 +39,16 @@ export interface AmqpTransport {
    * Updates `singleActiveQueues` from the settings of a TaskQueue: an addition immediately, a removal in the
    * background.
    */
-  updateSingleActive(wish: QueueWish): void;
+  updateSingleActive(declaration: QueueDeclaration): void;
   /** Probes the server. Resolves to what is wrong with it, or to undefined if it works. Never rejects. */
   findFailure(): Promise<ServerFailure | undefined>;
   /** Declares the queue as Celery would, if none has this name. An existing queue keeps its settings. */
-  prepare(wish: QueueWish): Promise<void>;
+  prepare(declaration: QueueDeclaration): Promise<void>;
   /**
    * Says in which argument an existing queue differs from the declaration. Undefined if in none, or if the account may
    * not check.
    */
-  compare(wish: QueueWish): Promise<string | undefined>;
+  compare(declaration: QueueDeclaration): Promise<string | undefined>;
   /**
    * Publishes messages, and returns the outcome for each. Rejects only if nothing was sent: there is no connection, or
    * the server blocks publishers.
@@ -111,7 +111,7 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
     (await publisher.publish([message]))[0] ?? 'Unknown';
   const singleActive = new SingleActiveQueues((queue) => refusesGet({ connection: working, resend, queue }));
   const singleActiveQueues = singleActive.names;
-  const updateSingleActive = (wish: QueueWish): void => void singleActive.update(wish, processTimers.nowMs());
+  const updateSingleActive = (declaration: QueueDeclaration): void => void singleActive.update(declaration, processTimers.nowMs());
   const ofTaps = { connection: working, resend, singleActiveQueues };
 
   return {
@@ -121,11 +121,11 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
       return publishing.blockedBecause;
     },
     findFailure: failureFinder(address, counter, publishing),
-    prepare: (wish) => {
-      updateSingleActive(wish);
-      return prepareQueue(working, wish);
+    prepare: (declaration) => {
+      updateSingleActive(declaration);
+      return prepareQueue(working, declaration);
     },
-    compare: (wish) => compareQueue(working, wish),
+    compare: (declaration) => compareQueue(working, declaration),
     publish: (messages) => publisher.publish(messages),
     waiting: async (queues) => {
       const counts = await counter.count(queues);

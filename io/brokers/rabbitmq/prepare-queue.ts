@@ -1,7 +1,7 @@
 // Declares a task queue on RabbitMQ if it is missing, and compares an existing one with its TaskQueue. It never changes
 // an existing queue's arguments.
 import { errorText } from '#core/base/error-text.ts';
-import type { QueueWish } from '../operator-broker.ts';
+import type { QueueDeclaration } from '../operator-broker.ts';
 import { isMissing, unavailable } from './amqp-failure.ts';
 import { LiveChannel } from './live-channel.ts';
 import type { LiveConnection } from './live-connection.ts';
@@ -14,16 +14,16 @@ const LONGEST_TASK_MS = 7 * 24 * 60 * 60 * 1000;
  * Declares a missing queue. Each Celery program declares its queues again, and exits if the server finds different
  * arguments. So a queue gets the arguments that Celery would set for this declaration.
  */
-export async function prepareQueue(connection: LiveConnection, wish: QueueWish): Promise<void> {
+export async function prepareQueue(connection: LiveConnection, declaration: QueueDeclaration): Promise<void> {
   const channel = new LiveChannel(connection);
   try {
     // Check passively first: that needs no permissions, and an existing queue may have any arguments.
-    const isThere = await exists(channel, wish.queue);
-    if (isThere && wish.type !== 'quorum') return;
-    const isDelayed = wish.type === 'quorum' && (await prepareDelays(connection));
-    if (!isThere) await declare(channel, wish);
+    const isThere = await exists(channel, declaration.queue);
+    if (isThere && declaration.type !== 'quorum') return;
+    const isDelayed = declaration.type === 'quorum' && (await prepareDelays(connection));
+    if (!isThere) await declare(channel, declaration);
     // An earlier attempt may have declared the queue and then lost its connection.
-    if (isDelayed) await bindToDelays(connection, wish.queue);
+    if (isDelayed) await bindToDelays(connection, declaration.queue);
   } catch (error) {
     throw unavailable(connection.address, error);
   } finally {
@@ -31,22 +31,22 @@ export async function prepareQueue(connection: LiveConnection, wish: QueueWish):
   }
 }
 
-export function hasSingleActiveConsumer(wish: Pick<QueueWish, 'arguments'>): boolean {
-  return wish.arguments?.['x-single-active-consumer'] === true;
+export function hasSingleActiveConsumer(declaration: Pick<QueueDeclaration, 'arguments'>): boolean {
+  return declaration.arguments?.['x-single-active-consumer'] === true;
 }
 
 const inequivalent = /inequivalent arg '([^']*)' for queue .*: received (.*) but current is (.*?)"?$/s;
 
 /** Declares the queue as a Celery program would. RabbitMQ names the first argument that differs. */
-export async function compareQueue(connection: LiveConnection, wish: QueueWish): Promise<string | undefined> {
+export async function compareQueue(connection: LiveConnection, declaration: QueueDeclaration): Promise<string | undefined> {
   const channel = new LiveChannel(connection);
   try {
-    await declare(channel, wish);
+    await declare(channel, declaration);
     return undefined;
   } catch (error) {
     const said = errorText(error).replaceAll(/the value ('.*?') of type '\w+'/g, '$1');
-    const [, name, wished, current] = inequivalent.exec(said) ?? [];
-    if (name !== undefined) return `${name} is ${wished} in the TaskQueue and ${current} in RabbitMQ`;
+    const [, name, declared, current] = inequivalent.exec(said) ?? [];
+    if (name !== undefined) return `${name} is ${declared} in the TaskQueue and ${current} in RabbitMQ`;
     const failure = unavailable(connection.address, error);
     if (failure.isForbidden) return undefined;
     // The queue exists and works, although RabbitMQ would not create one with these arguments.
@@ -62,11 +62,11 @@ export async function compareQueue(connection: LiveConnection, wish: QueueWish):
  * minutes. The server does not compare this argument. From 4.3.2 on it refuses it for classic queues, which have no
  * such timeout there. Only the server knows the default type of a queue, so the argument is tried first.
  */
-async function declare(channel: LiveChannel, wish: QueueWish): Promise<void> {
+async function declare(channel: LiveChannel, declaration: QueueDeclaration): Promise<void> {
   const declareWith = async (more: object): Promise<unknown> =>
-    (await channel.get()).assertQueue(wish.queue, {
+    (await channel.get()).assertQueue(declaration.queue, {
       durable: true,
-      arguments: tableOf({ ...more, ...argumentsFor(wish) }),
+      arguments: tableOf({ ...more, ...argumentsFor(declaration) }),
     });
   try {
     await declareWith({ 'x-consumer-timeout': LONGEST_TASK_MS });
@@ -76,7 +76,7 @@ async function declare(channel: LiveChannel, wish: QueueWish): Promise<void> {
   }
 }
 
-function argumentsFor({ type, maxPriority, arguments: further }: QueueWish): Record<string, unknown> {
+function argumentsFor({ type, maxPriority, arguments: further }: QueueDeclaration): Record<string, unknown> {
   return {
     // The default type of a virtual host may be quorum, which has no x-max-priority.
     ...(maxPriority === undefined ? {} : { 'x-queue-type': 'classic', 'x-max-priority': maxPriority }),

@@ -16,8 +16,8 @@ import { TakenMessages, type Taken } from './held-messages/taken-messages.ts';
 import { WaitingCopies } from './held-messages/waiting-copies.ts';
 import { WorkerParking } from './parking/worker-parking.ts';
 import { RabbitControl } from './rabbit-control.ts';
-import { openCourier, type RabbitCourier } from './rabbit-courier.ts';
-import { WishedQueues } from './wished-queues.ts';
+import { openWorkerPublisher, type RabbitWorkerPublisher } from './rabbit-courier.ts';
+import { DeclaredQueues } from './wished-queues.ts';
 
 /**
  * RabbitMQ closes the channel of a message that is not acknowledged within 30 minutes, and redelivers it. So a long
@@ -56,7 +56,7 @@ export interface RabbitConsumer extends Consumer {
 /** Opens a consumer that combines RabbitMQ with a Redis consumer for requeued and parked messages. */
 export async function openRabbitConsumer(options: RabbitConsumerOptions): Promise<RabbitConsumer> {
   const taken = new TakenMessages({ ...options, keys: new BrokerKeys(options.prefix) });
-  const courier = openCourier(options, taken);
+  const courier = openWorkerPublisher(options, taken);
   const returned = await openRedisConsumer({ ...options, courier });
   return new ConsumerOnRabbit(options, returned, taken, courier);
 }
@@ -65,11 +65,11 @@ class ConsumerOnRabbit implements RabbitConsumer {
   readonly incarnation: string;
   readonly schedule: WorkerSchedule;
   readonly #returned: RedisConsumer;
-  readonly #wished: WishedQueues;
+  readonly #declaredQueues: DeclaredQueues;
   readonly #feed: AmqpFeed;
   readonly #control: RabbitControl;
   readonly #taken: TakenMessages;
-  readonly #courier: RabbitCourier;
+  readonly #publisher: RabbitWorkerPublisher;
   readonly #parking: WorkerParking;
   readonly #active: ActiveQueues;
   readonly #waiting = new WaitingCopies<Taken>((message) => this.#leave([message]));
@@ -83,15 +83,15 @@ class ConsumerOnRabbit implements RabbitConsumer {
   #isWokenByMessage = false;
   #cancelAckCheck: () => void = () => undefined;
 
-  constructor(options: RabbitConsumerOptions, returned: RedisConsumer, taken: TakenMessages, courier: RabbitCourier) {
+  constructor(options: RabbitConsumerOptions, returned: RedisConsumer, taken: TakenMessages, publisher: RabbitWorkerPublisher) {
     this.incarnation = returned.incarnation;
     this.#returned = returned;
     this.#taken = taken;
-    this.#courier = courier;
+    this.#publisher = publisher;
     this.schedule = afterStoring(returned.schedule, (tags) =>
       this.#taken.release(tags.flatMap((tag) => this.#taken.find(tag))),
     );
-    this.#wished = new WishedQueues(options);
+    this.#declaredQueues = new DeclaredQueues(options);
     this.#feed = taken.feed;
     this.#parking = new WorkerParking({ ...options, feed: taken.feed, parker: returned.incarnation });
     const onChange = (queues: readonly string[]): void => {
@@ -153,7 +153,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   publishAhead({ tag, publications, isRetry = false }: Settlement): void {
     // A retry must wait for its stored state, and a requeued message for the record that it is not a copy.
     if (publications.length === 0 || isRetry || this.#taken.putBack(tag, publications).length > 0) return;
-    this.#courier.sendAhead(publications);
+    this.#publisher.sendAhead(publications);
   }
 
   async handBack(deliveries: readonly Delivery[]): Promise<void> {
@@ -173,7 +173,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
 
   takeFrom(queues: readonly string[]): void {
     // A task that is sent to a queue that does not exist is lost. Celery also declares the queue at this point.
-    for (const queue of queues) this.#wished.prepare({ queue }).catch(() => undefined);
+    for (const queue of queues) this.#declaredQueues.prepare({ queue }).catch(() => undefined);
     this.#active.takeFrom(queues);
   }
 

@@ -2,26 +2,26 @@
 // queue is full and this worker serves it, the message goes to Redis instead, from where such workers claim first.
 // Otherwise all of them could wait for capacity that only they can free.
 import type { Publication } from '../broker.ts';
-import type { Courier } from '../redis/redis-settlements.ts';
+import type { WorkerPublisher } from '../redis/redis-settlements.ts';
 import type { TakenMessages } from './held-messages/taken-messages.ts';
 import { sendDueBy } from './send-due.ts';
 import { SureSender } from './sure-sender.ts';
-import { WishedQueues, type WishedQueuesPorts } from './wished-queues.ts';
+import { DeclaredQueues, type DeclaredQueuesPorts } from './wished-queues.ts';
 
-export interface RabbitCourier extends Courier {
+export interface RabbitWorkerPublisher extends WorkerPublisher {
   /** Starts publishing. A later `send` of these publications waits for that, and repeats only what has failed. */
   readonly sendAhead: (publications: readonly Publication[]) => void;
 }
 
-export function openCourier(
-  ports: WishedQueuesPorts & { readonly queues: readonly string[] },
+export function openWorkerPublisher(
+  ports: DeclaredQueuesPorts & { readonly queues: readonly string[] },
   taken: Pick<TakenMessages, 'byTag' | 'staying'>,
-): RabbitCourier {
-  const queues = new WishedQueues(ports);
+): RabbitWorkerPublisher {
+  const queues = new DeclaredQueues(ports);
   const sender = new SureSender(queues);
   const own = new Set(ports.queues);
   const sentAhead = new WeakMap<Publication, Promise<unknown>>();
-  const send: Courier['send'] = async (publications) => {
+  const send: WorkerPublisher['send'] = async (publications) => {
     const back = new Set(publications.filter((each) => taken.staying.has(each)));
     const others = publications.filter((each) => !back.has(each)).map((each) => ({ ...each, about: each }));
     return new Set([...back, ...(await sender.send(others, (queue) => own.has(queue)))]);

@@ -5,7 +5,7 @@ import type { QueueFacts } from '#core/resources/queue-facts.ts';
 import { processTimers } from '../../process-timers.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { BrokerDepths, DepthsWanted } from '../broker-depths.ts';
-import type { BrokerTraits, OperatorBroker, QueueWish } from '../operator-broker.ts';
+import type { BrokerTraits, OperatorBroker, QueueDeclaration } from '../operator-broker.ts';
 import type { OutboxEntry } from '../outbox-entry.ts';
 import { messagePriority } from '../message-text.ts';
 import { answered } from '../redis/answered.ts';
@@ -23,7 +23,7 @@ import { scheduleOnRabbit } from './rabbit-schedule.ts';
 import { openRabbitWorkers } from './rabbit-workers.ts';
 import { LeftMessages } from './send-back.ts';
 import { SureSender, type Outgoing } from './sure-sender.ts';
-import { WishedQueues } from './wished-queues.ts';
+import { DeclaredQueues } from './wished-queues.ts';
 import { withdrawWaiting } from './withdraw-waiting.ts';
 
 export interface RabbitOperatorBrokerOptions {
@@ -42,7 +42,7 @@ export interface RabbitOperatorBrokerOptions {
 }
 
 export interface RabbitOperatorBroker extends OperatorBroker {
-  readonly prepare: (wish: QueueWish) => Promise<string | undefined>;
+  readonly prepare: (declaration: QueueDeclaration) => Promise<string | undefined>;
 }
 
 const traits: BrokerTraits = {
@@ -60,7 +60,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
   const { transport, books, client, prefix, resultPrefix, management } = options;
   const keys = new BrokerKeys(prefix);
   const workers = openRabbitWorkers({ transport, client, prefix, settleMs: options.settleMs });
-  const queues = new WishedQueues(options);
+  const queues = new DeclaredQueues(options);
   const sender = new SureSender(queues);
   const lists = new QueueLists({ client, prefix });
   const absent = new AbsentMessages();
@@ -94,7 +94,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     setAside: async (queue, ids, forMs) => books.setAside?.(queue, ids, forMs),
     maintainKeyQueues: (queue) => parking.tend(queue),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
-    prepare: (wish) => queues.make(wish),
+    prepare: (declaration) => queues.make(declaration),
     readQueueFacts: management && ((names) => readQueueFacts(management, names)),
     contentsOf: (queue) => contentsOnRabbit(options, queue),
     openCanvases: () => new RabbitCanvases({ transport, questions: workers.questions, client, prefix }),
@@ -161,7 +161,7 @@ async function find(
 
 interface DepthsPorts extends RabbitOperatorBrokerOptions {
   readonly left: LeftMessages;
-  readonly queues: WishedQueues;
+  readonly queues: DeclaredQueues;
   readonly parking: OperatorParking;
 }
 

@@ -2,7 +2,7 @@
 // has no way to query the arguments of a queue, so this relies on the TaskQueue's settings and on the server's
 // refusals.
 
-import type { QueueWish } from '../operator-broker.ts';
+import type { QueueDeclaration } from '../operator-broker.ts';
 import { hasSingleActiveConsumer } from './prepare-queue.ts';
 
 /** RabbitMQ logs each refusal as a channel error, so probes are rare. */
@@ -24,9 +24,9 @@ export class SingleActiveQueues {
    * Adds a queue whose TaskQueue has the argument. A queue whose TaskQueue lacks it is removed once the server allows
    * `basic.get`, since a queue keeps its arguments until it is deleted. Never rejects.
    */
-  async update(wish: QueueWish, nowMs: number): Promise<void> {
-    const { queue } = wish;
-    if (hasSingleActiveConsumer(wish)) {
+  async update(declaration: QueueDeclaration, nowMs: number): Promise<void> {
+    const { queue } = declaration;
+    if (hasSingleActiveConsumer(declaration)) {
       this.names.add(queue);
       this.#probedAtMs.delete(queue);
       return;

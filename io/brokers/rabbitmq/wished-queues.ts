@@ -10,7 +10,7 @@ import type { SenderPorts } from './sure-sender.ts';
 /** How long a queue counts as full after it has refused a message. The publisher retries sooner than that. */
 const FULL_SECONDS = 15;
 
-export interface WishedQueuesPorts {
+export interface DeclaredQueuesPorts {
   readonly transport: Pick<AmqpTransport, 'publish' | 'prepare' | 'compare'>;
   /** The Redis that has the in-flight records. */
   readonly client: Redis;
@@ -18,12 +18,12 @@ export interface WishedQueuesPorts {
 }
 
 /** Methods throw `BrokerUnavailable`. */
-export class WishedQueues implements SenderPorts {
-  readonly #transport: WishedQueuesPorts['transport'];
+export class DeclaredQueues implements SenderPorts {
+  readonly #transport: DeclaredQueuesPorts['transport'];
   readonly #client: Redis;
   readonly #keys: BrokerKeys;
 
-  constructor({ transport, client, prefix }: WishedQueuesPorts) {
+  constructor({ transport, client, prefix }: DeclaredQueuesPorts) {
     this.#transport = transport;
     this.#client = client;
     this.#keys = new BrokerKeys(prefix);
@@ -33,19 +33,19 @@ export class WishedQueues implements SenderPorts {
    * Stores the declaration, declares the queue, and says how an existing queue differs. Without special settings, any
    * existing queue is accepted.
    */
-  async make(wish: QueueWish): Promise<string | undefined> {
-    const { queue, ...wished } = wish;
-    const [{ wishes }, text] = [this.#keys, JSON.stringify(wished)];
+  async make(declaration: QueueWish): Promise<string | undefined> {
+    const { queue, ...wished } = declaration;
+    const [{ queueDeclarations: wishes }, text] = [this.#keys, JSON.stringify(wished)];
     await answered(
       writeBounded(this.#client, [text === '{}' ? ['HDEL', wishes, queue] : ['HSET', wishes, queue, text]]),
     );
-    await this.#transport.prepare(wish);
-    return text === '{}' ? undefined : this.#transport.compare(wish);
+    await this.#transport.prepare(declaration);
+    return text === '{}' ? undefined : this.#transport.compare(declaration);
   }
 
   async prepare({ queue }: Pick<QueueWish, 'queue'>): Promise<void> {
-    const wish = await answered(this.#client.hget(this.#keys.wishes, queue));
-    await this.#transport.prepare({ ...(JSON.parse(wish ?? '{}') as Omit<QueueWish, 'queue'>), queue });
+    const declaration = await answered(this.#client.hget(this.#keys.queueDeclarations, queue));
+    await this.#transport.prepare({ ...(JSON.parse(declaration ?? '{}') as Omit<QueueWish, 'queue'>), queue });
   }
 
   publish(messages: readonly AmqpPublication[]): Promise<readonly Fate[]> {

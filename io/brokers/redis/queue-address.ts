@@ -21,7 +21,7 @@ export function addressesOf({ db, prefix, lists }: RedisQueues): (destination: D
   return ({ queue, priority, isForCelery }) => {
     const number = celeryPriority(priority);
     const list = isForCelery ? lists.listForCelery(queue, number) : lists.listFor(queue, number);
-    return { db, list, bell: keys.bell(queue) };
+    return { db, list, bell: keys.wakeList(queue) };
   };
 }
 

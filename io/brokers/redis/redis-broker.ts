@@ -91,7 +91,7 @@ export class RedisBroker implements Broker {
   async publish(publications: readonly Publication[]): Promise<void> {
     await this.push(
       publications.map(({ queue, priority, text }) => {
-        return { list: this.#lists.listFor(queue, priority), bell: this.#keys.bell(queue), message: text };
+        return { list: this.#lists.listFor(queue, priority), bell: this.#keys.wakeList(queue), message: text };
       }),
     );
   }

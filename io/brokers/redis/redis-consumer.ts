@@ -21,7 +21,7 @@ import { nothingClaimed, RedisClaims, type Left, type Parking } from './held-mes
 import { QueueLists } from './queue-lists.ts';
 import { RedisControl, type RedisControlOptions } from './redis-control.ts';
 import { RedisSchedule } from './redis-schedule.ts';
-import { RedisSettlements, type Courier, type ResultsLocation } from './redis-settlements.ts';
+import { RedisSettlements, type WorkerPublisher, type ResultsLocation } from './redis-settlements.ts';
 import { RedisWake } from './redis-wake.ts';
 import { heldText } from './restoration.ts';
 import { clearScript } from './scripts.ts';
@@ -40,7 +40,7 @@ export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSub
   readonly podUid: string;
   readonly results: ResultsLocation;
   /** The publisher for RabbitMQ, if that is the broker. Redis then has only requeued and parked messages. */
-  readonly courier?: Courier;
+  readonly courier?: WorkerPublisher;
 }
 
 export interface RedisConsumer extends Consumer {
@@ -183,7 +183,7 @@ class ConsumerOnRedis implements RedisConsumer {
     // The tags are dropped even if the server does not get the request, since this worker will not run these messages.
     for (const { tag } of deliveries) this.#held.delete(tag);
     const args = deliveries.toReversed().flatMap(({ tag, queue, text }) => {
-      return [tag, this.#lists.listFor(queue, messagePriority(text)), this.#keys.bell(queue), text];
+      return [tag, this.#lists.listFor(queue, messagePriority(text)), this.#keys.wakeList(queue), text];
     });
     const recordKeys = [this.#keys.unacked, this.#keys.unackedIndex];
     await answered(handBackAll.run(this.#options.client, recordKeys, args)).catch(this.#doubt);

@@ -46,7 +46,7 @@ export function contentsOnRedis(options: QueueListsOptions, queue: string): Queu
     parked,
     dead: deadLettersIn(client, keys.dead(queue), (priority) => ({
       list: lists.listFor(queue, priority),
-      bell: keys.bell(queue),
+      bell: keys.wakeList(queue),
     })),
   };
 }

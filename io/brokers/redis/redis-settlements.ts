@@ -26,7 +26,7 @@ export type ResultsLocation =
   | { readonly store: ResultStore };
 
 /** Publishes a worker's messages when RabbitMQ is the broker. */
-export interface Courier {
+export interface WorkerPublisher {
   /**
    * Returns the messages that must go to Redis instead. If it throws `BrokerUnavailable`, it is called again with the
    * same messages.
@@ -40,7 +40,7 @@ export interface Courier {
 export interface RedisSettlementsOptions extends SettlementPorts {
   readonly client: Redis;
   readonly results: ResultsLocation;
-  readonly courier?: Courier;
+  readonly courier?: WorkerPublisher;
 }
 
 /**

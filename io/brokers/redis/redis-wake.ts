@@ -52,8 +52,8 @@ export class RedisWake {
     this.#options = options;
     const { queues, openBlocking, keys } = options;
     const awaitWakeLists = (client: Redis): Promise<unknown> | undefined => {
-      const bells = this.#open().map((queue) => keys.bell(queue));
-      return bells.length === 0 ? undefined : client.blpop(bells, BLOCK_SECONDS);
+      const wakeLists = this.#open().map((queue) => keys.wakeList(queue));
+      return wakeLists.length === 0 ? undefined : client.blpop(wakeLists, BLOCK_SECONDS);
     };
     const peeks = queues.map((queue) => (client: Redis) => {
       // The queue's most urgent list.

@@ -28,7 +28,7 @@ export function restoration(
 ): Move {
   const held = heldText(entry);
   const text = loss === undefined ? held : markLost(held, loss);
-  if (text !== undefined) return [lists.listFor(queue, messagePriority(text)), keys.bell(queue), text];
+  if (text !== undefined) return [lists.listFor(queue, messagePriority(text)), keys.wakeList(queue), text];
   return [
     keys.dead(queue),
     '',

@@ -118,7 +118,7 @@ function operations.release()
       move(queue, lent, now)
       move(queue, due, isOff(queue) and '+inf' or now)
       noteFirst(queue)
-      ring(prefix .. '${keys.bell('')}' .. queue)
+      ring(prefix .. '${keys.wakeList('')}' .. queue)
       at = firstAt()
     end
     first = math.min(first, at)

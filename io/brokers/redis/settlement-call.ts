@@ -40,7 +40,7 @@ export function settlementArguments(
   const args: ScriptArgument[] = [db, location.db, location.expiresSeconds];
   args.push(publications.length, results.length, dead.length, tags.length);
   for (const { queue, priority, text } of publications)
-    args.push(lists.listFor(queue, priority), keys.bell(queue), text);
+    args.push(lists.listFor(queue, priority), keys.wakeList(queue), text);
   for (const { id } of results) args.push(keyPrefix + id);
   for (const { text } of results) args.push(text);
   for (const each of dead)

@@ -32,7 +32,7 @@ export async function writeRules(
 ): Promise<void> {
   const args = [...rules].flatMap(([queue, each]) => [
     queue,
-    keys.bell(queue),
+    keys.wakeList(queue),
     storedText(each) ?? '',
     each?.keptFailures ?? '',
   ]);

@@ -11,23 +11,23 @@ import { afterlifeSeconds, RunKeys } from '../../runs/run-keys.ts';
 import { RedisRecordStore, type RuleLocation } from '../../sent-canvases/redis/redis-record-store.ts';
 import {
   droppedAtOnce,
-  endShelfOf,
+  endListOf,
   owedAtOnce,
   rememberedMs,
   rememberedNames,
   type ObjectlessChange,
   type ObjectlessStore,
   type ObjectlessWrite,
-  type Shelf,
-  type ShelfBounds,
-  type ShelvedRun,
+  type CanvasRunList,
+  type CanvasRunRetention,
+  type ListedCanvasRun,
 } from '../objectless-store.ts';
 import {
   objectlessRequests,
   oldestFirst,
   type ObjectlessRequest,
-  type ShelfMark,
-  type ShelfPage,
+  type RunListCursor,
+  type RunListQuery,
 } from '../run-queries.ts';
 import { abridged, headText, parseRun, specText } from '../objectless-text.ts';
 import { shownSmallRun, smallMark, type ReleasedSmallStore, type SmallRecord } from '../released-small-runs.ts';
@@ -115,10 +115,10 @@ export class RedisObjectlessStore implements ObjectlessStore {
     this.records = new RedisRecordStore({ client, prefix, indexPrefix: objectlessKey(location, '') }, rules);
   }
 
-  async list(shelf: Shelf, asked: ShelfPage): Promise<readonly ShelvedRun[]> {
+  async list(list: CanvasRunList, asked: RunListQuery): Promise<readonly ListedCanvasRun[]> {
     const [usual, small] = await Promise.all([
-      this.#names(shelf, asked),
-      shelf === 'Live' && asked.skipsSmall !== true ? this.#names('small', asked) : [],
+      this.#names(list, asked),
+      list === 'Live' && asked.skipsSmall !== true ? this.#names('small', asked) : [],
     ]);
     const page = [...usual, ...small].sort((one, other) => oldestFirst(other, one)).slice(0, asked.most);
     if (page.length === 0) return [];
@@ -129,11 +129,11 @@ export class RedisObjectlessStore implements ObjectlessStore {
     const listed = page.flatMap(({ atMs }, at) => (runs[at] === undefined ? [] : [{ atMs, run: runs[at] }]));
     // A short page would look like the end.
     if (listed.length === page.length || page.length < asked.most) return listed;
-    return [...listed, ...(await this.list(shelf, { ...asked, after: page.at(-1) }))].slice(0, asked.most);
+    return [...listed, ...(await this.list(list, { ...asked, after: page.at(-1) }))].slice(0, asked.most);
   }
 
-  async counts(): Promise<Readonly<Record<Shelf, number>>> {
-    const count = (shelf: Shelf | 'small'): Promise<number> => answered(this.#client.zcard(this.#key(shelf)));
+  async counts(): Promise<Readonly<Record<CanvasRunList, number>>> {
+    const count = (list: CanvasRunList | 'small'): Promise<number> => answered(this.#client.zcard(this.#key(list)));
     const counts = [count('Live'), count('small'), count('Succeeded'), count('Failed')] as const;
     const [live, small, Succeeded, Failed] = await Promise.all(counts);
     return { Live: live + small, Succeeded, Failed };
@@ -180,7 +180,7 @@ export class RedisObjectlessStore implements ObjectlessStore {
     return { revision, hasRecords, hasReleased, asked, owed };
   }
 
-  async trim({ nowMs, succeeded, failed, bytes }: ShelfBounds): Promise<number> {
+  async trim({ nowMs, succeeded, failed, bytes }: CanvasRunRetention): Promise<number> {
     const keys = this.#runKeys;
     const ofRun = [keys.head('*'), keys.slots('*'), keys.kept('*'), keys.outbox('*')];
     const args = [nowMs, succeeded, failed, bytes, droppedAtOnce, afterlifeSeconds, ...ofRun];
@@ -203,7 +203,7 @@ export class RedisObjectlessStore implements ObjectlessStore {
     return (await answered(this.#client.get(this.#key('revision')))) ?? '';
   }
 
-  #names(order: Shelf | 'small', page: ShelfPage): Promise<readonly ShelfMark[]> {
+  #names(order: CanvasRunList | 'small', page: RunListQuery): Promise<readonly RunListCursor[]> {
     return readMarks(this.#client, this.#key(order), page);
   }
 
@@ -224,7 +224,7 @@ export class RedisObjectlessStore implements ObjectlessStore {
    */
   async #listed(
     names: readonly string[],
-    { smallWith = '' }: ShelfPage,
+    { smallWith = '' }: RunListQuery,
   ): Promise<readonly (ObjectlessRun | undefined)[]> {
     const heads = await answered(this.#client.hmget(this.#key('heads'), ...names));
     const small = names.filter(
@@ -271,7 +271,7 @@ function argumentsOf(write: ObjectlessWrite): readonly ScriptArgument[] {
   const start = [write.is, run.metadata.name, headText(run)];
   if (write.is === 'Change') return [...start, '', '', ''];
   if (write.is === 'End')
-    return [...start, endShelfOf(run), write.expiresAtMs, run.objectless.isOwed === true ? '1' : ''];
+    return [...start, endListOf(run), write.expiresAtMs, run.objectless.isOwed === true ? '1' : ''];
   if (write.is === 'TakeOver') return [...start, specText(run), run.metadata.uid, write.state];
   return [...start, specText(run), run.metadata.uid, (write.is === 'Restore' ? undefined : write.apart) ?? ''];
 }

@@ -7,7 +7,7 @@ import { BrokerKeys } from '../../brokers/broker-keys.ts';
 import * as lua from '../../brokers/lua-scripts.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import { rememberedNames } from '../../objectless/objectless-store.ts';
-import type { ObjectlessRequest, ShelfMark, ShelfPage } from '../../objectless/run-queries.ts';
+import type { ObjectlessRequest, RunListCursor, RunListQuery } from '../../objectless/run-queries.ts';
 import { readMarks } from '../../objectless/redis/read-marks.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
 import { afterlifeSeconds } from '../../runs/run-keys.ts';
@@ -64,7 +64,7 @@ export class RedisRecordStore implements RecordStore {
     return texts.map(parseRecord);
   }
 
-  list(order: 'Live' | 'Succeeded', page: Pick<ShelfPage, 'after' | 'most'>): Promise<readonly ShelfMark[]> {
+  list(order: 'Live' | 'Succeeded', page: Pick<RunListQuery, 'after' | 'most'>): Promise<readonly RunListCursor[]> {
     return readMarks(this.#location.client, this.#location.indexPrefix + orders[order], page);
   }
 

@@ -16,7 +16,7 @@ export const compareAgainMs = 30_000;
 
 interface Prepared {
   /** The queue declaration, as JSON. */
-  readonly wish: string;
+  readonly declarationJson: string;
   readonly difference: string | undefined;
   readonly atMs: number;
 }
@@ -47,12 +47,12 @@ export class PreparedQueues {
     const name = wireNameOf(queue);
     const isThere = depths.get(ref)?.waiting.has(name) ?? true;
     const { queueType: type, maxPriority, queueArguments } = queue.spec;
-    const wish = { queue: name, ...defined({ type, maxPriority, arguments: queueArguments }) };
-    const text = JSON.stringify(wish);
+    const declaration = { queue: name, ...defined({ type, maxPriority, arguments: queueArguments }) };
+    const text = JSON.stringify(declaration);
     if (isThere && isCurrent(prepared.get(queue.metadata.name), text, nowMs())) return undefined;
     try {
-      const difference = await state.connection.broker.prepare(wish);
-      prepared.set(queue.metadata.name, { wish: text, difference, atMs: nowMs() });
+      const difference = await state.connection.broker.prepare(declaration);
+      prepared.set(queue.metadata.name, { declarationJson: text, difference, atMs: nowMs() });
       return undefined;
     } catch (error) {
       return failureOf(name, error);
@@ -66,8 +66,8 @@ export class PreparedQueues {
   }
 }
 
-function isCurrent(prepared: Prepared | undefined, wish: string, nowMs: number): boolean {
-  return prepared?.wish === wish && (prepared.difference === undefined || nowMs - prepared.atMs < compareAgainMs);
+function isCurrent(prepared: Prepared | undefined, declarationJson: string, nowMs: number): boolean {
+  return prepared?.declarationJson === declarationJson && (prepared.difference === undefined || nowMs - prepared.atMs < compareAgainMs);
 }
 
 function failureOf(name: string, error: unknown): ConnectionFailure {

@@ -8,8 +8,8 @@ import { statusOfStored } from '#core/sent-canvases/stored-status.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { ObjectlessReader } from '#io/objectless/objectless-store.ts';
 import { oldestFirst, type ObjectlessRequest } from '#io/objectless/run-queries.ts';
-import type { Shelf, ShelvedRun } from '#io/objectless/objectless-store.ts';
-import type { ShelfMark, ShelfPage } from '#io/objectless/run-queries.ts';
+import type { CanvasRunList, ListedCanvasRun } from '#io/objectless/objectless-store.ts';
+import type { RunListCursor, RunListQuery } from '#io/objectless/run-queries.ts';
 import { abridged } from '#io/objectless/objectless-text.ts';
 import type { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
 import { parseSmallState } from '#io/objectless/released-small-runs.ts';
@@ -32,12 +32,12 @@ export class AllRuns implements ObjectlessReader {
     this.#sources = sources;
   }
 
-  async list(shelf: Shelf, asked: ShelfPage): Promise<readonly ShelvedRun[]> {
+  async list(listName: CanvasRunList, asked: RunListQuery): Promise<readonly ListedCanvasRun[]> {
     const { store } = this.#sources;
     const { most, skipsSmall = false, smallWith = '' } = asked;
-    const marks = shelf === 'Failed' || (shelf === 'Live' && skipsSmall) ? [] : await store.records.list(shelf, asked);
-    const stored = await store.list(shelf, asked);
-    const all = new Map<string, ShelfMark & { readonly run?: ObjectlessRun }>(marks.map((mark) => [mark.name, mark]));
+    const marks = listName === 'Failed' || (listName === 'Live' && skipsSmall) ? [] : await store.records.list(listName, asked);
+    const stored = await store.list(listName, asked);
+    const all = new Map<string, RunListCursor & { readonly run?: ObjectlessRun }>(marks.map((mark) => [mark.name, mark]));
     for (const { atMs, run } of stored) all.set(run.metadata.name, { name: run.metadata.name, atMs, run });
     const page = [...all.values()].sort((one, other) => oldestFirst(other, one)).slice(0, most);
     const names = page.flatMap(({ name, run }) => (run === undefined ? name : []));
@@ -48,10 +48,10 @@ export class AllRuns implements ObjectlessReader {
       run ? [{ atMs, run: abridged(run) }] : [],
     );
     // Continues with the next page, because an empty page would look like the end of the list.
-    return listed.length > 0 || page.length === 0 ? listed : this.list(shelf, { ...asked, after: page.at(-1) });
+    return listed.length > 0 || page.length === 0 ? listed : this.list(listName, { ...asked, after: page.at(-1) });
   }
 
-  async counts(): Promise<Readonly<Record<Shelf, number>>> {
+  async counts(): Promise<Readonly<Record<CanvasRunList, number>>> {
     const { store } = this.#sources;
     const [{ Live, Succeeded }, counts] = await Promise.all([store.records.sizes(), store.counts()]);
     return { ...counts, Live: counts.Live + Live, Succeeded: counts.Succeeded + Succeeded };

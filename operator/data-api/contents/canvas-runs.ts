@@ -1,12 +1,12 @@
 // Serves the CanvasRun resource of the data API (`kubectl get canvasruns`): the runs of sent canvases that have no
 // Workflow object and exist only in Redis. A patch asks the operator to cancel, retry or promote one.
 import { errorText } from '#core/base/error-text.ts';
-import { uidIn, wishIn } from '#core/queue-contents/canvas-run-change.ts';
+import { uidIn, actionOfPatch } from '#core/queue-contents/canvas-run-change.ts';
 import {
   canvasRunSelectionOf,
   runShelves,
   type CanvasRunSelection,
-  type RunShelf,
+  type CanvasRunListName,
 } from '#core/queue-contents/select-canvas-runs.ts';
 import {
   abridgeCanvasRun,
@@ -19,7 +19,7 @@ import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { canvasRunSchema } from '#core/resources/queue-contents/canvas-run.ts';
 import { withHoldOfQueues } from '#core/why/small-hold.ts';
 import { objectlessWithCosts } from '#io/cost/with-costs.ts';
-import type { ShelfPage } from '#io/objectless/run-queries.ts';
+import type { RunListQuery } from '#io/objectless/run-queries.ts';
 import { abridged } from '#io/objectless/objectless-text.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { sentCanvasOf } from '../../controllers/canvas/canvas-workflow.ts';
@@ -38,13 +38,13 @@ const PAGE_MS = 5_000;
 /** One list of runs in one Redis. The lists are read in the order of their keys. */
 interface Part {
   readonly key: string;
-  readonly shelf: RunShelf;
+  readonly shelf: CanvasRunListName;
   readonly place: CanvasRunLocation;
-  readonly asked: Omit<ShelfPage, 'after'>;
+  readonly asked: Omit<RunListQuery, 'after'>;
 }
 
 /** Where a page ended. */
-type Mark = NonNullable<ShelfPage['after']> & { readonly key: string };
+type Mark = NonNullable<RunListQuery['after']> & { readonly key: string };
 
 /** Lists live runs first, then failed ones, then successful ones. */
 export class CanvasRuns implements ServedResource<CanvasRun> {
@@ -97,9 +97,9 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     const { shown, store } = found;
     const { name, uid } = shown.metadata;
     if ((uidIn(change) ?? uid) !== uid) throw new ApiFailure('Conflict', `${name} is another run by now`);
-    const wish = wishIn(change, shown);
-    if (!wish.ok) throw new ApiFailure('Invalid', wish.error);
-    const isThere = isDryRun || wish.value === undefined || (await store.ask(name, wish.value));
+    const action = actionOfPatch(change, shown);
+    if (!action.ok) throw new ApiFailure('Invalid', action.error);
+    const isThere = isDryRun || action.value === undefined || (await store.ask(name, action.value));
     return isThere ? shown : undefined;
   }
 

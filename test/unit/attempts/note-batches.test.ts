@@ -11,15 +11,15 @@ const noted = (id: string, error = 'E()'): ReportedAttempt => ({
 test('an idle worker writes nothing, and a busy one only its roll call', () => {
   const [batches, running] = [new AttemptEventBatcher(writer), new Map([[1, noted('a')]])];
   expect(batches.make([], running, 1)).toEqual([]);
-  expect(batches.make([], new Map(), eventTimes.rollCallMs)).toEqual([]);
-  expect(batches.make([], running, eventTimes.rollCallMs)).toMatchObject([{ serial: 1, running: [{ id: 'a' }] }]);
+  expect(batches.make([], new Map(), eventTimes.snapshotIntervalMs)).toEqual([]);
+  expect(batches.make([], running, eventTimes.snapshotIntervalMs)).toMatchObject([{ serial: 1, running: [{ id: 'a' }] }]);
 });
 
 test('a loss is told once, also by a worker that has become idle', () => {
   const batches = new AttemptEventBatcher(writer);
   batches.recordLoss(5);
-  expect(batches.make([], new Map(), eventTimes.rollCallMs)).toMatchObject([{ lostSinceMs: 5, running: [] }]);
-  expect(batches.make([noted('a')], new Map(), eventTimes.rollCallMs)[0]).not.toHaveProperty('lostSinceMs');
+  expect(batches.make([], new Map(), eventTimes.snapshotIntervalMs)).toMatchObject([{ lostSinceMs: 5, running: [] }]);
+  expect(batches.make([noted('a')], new Map(), eventTimes.snapshotIntervalMs)[0]).not.toHaveProperty('lostSinceMs');
 });
 
 test('a storm of one error leaves room for the traceback of another', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { crewsOn, isAskedFor } from '#operator/observed/crews.ts';
+import { workerGroupsOn, isAskedFor } from '#operator/observed/crews.ts';
 import type { Reflectors } from '#operator/observed/reflectors.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 
@@ -74,7 +74,7 @@ test.each([
   },
 ] as const)('of workers that may know a task, $why', ({ given, want }) => {
   const { deps } = world(...(given as readonly Given[]));
-  expect(crewsOn(ref, deps)({ queue: 'default', refusedBy: new Set(['p1']) })).toEqual(want);
+  expect(workerGroupsOn(ref, deps)({ queue: 'default', refusedBy: new Set(['p1']) })).toEqual(want);
 });
 
 test('a task that one pool does not know asks for a pod of another, until that one has refused it, too', () => {

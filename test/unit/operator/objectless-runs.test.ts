@@ -4,7 +4,7 @@ import { objectlessAnnotation } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { processTimers } from '#io/process-timers.ts';
 import { Allowance } from '#operator/objectless/allowance.ts';
-import { LiveShelf } from '#operator/objectless/live-shelf.ts';
+import { LiveCanvasRuns } from '#operator/objectless/live-shelf.ts';
 import type { ObjectlessOptions } from '#operator/objectless/objectless-options.ts';
 import { ObjectlessRuns } from '#operator/objectless/objectless-runs.ts';
 import { newObjectlessUid, tagOf } from '#operator/objectless/objectless-uid.ts';
@@ -93,7 +93,7 @@ test('a change of a run outlives an older backup of the store', async () => {
 test('runs that are abandoned while the connection is closed leave the store when it is open again', async () => {
   const store = new MemoryObjectlessStore();
   await add(await operate(store), 'a');
-  const shelf = new LiveShelf({ nowMs: () => 0, newRevision: randomUUID, isLeading: () => true, onChange: () => 0 });
+  const shelf = new LiveCanvasRuns({ nowMs: () => 0, newRevision: randomUUID, isLeading: () => true, onChange: () => 0 });
   shelf.store = store;
   await shelf.agree();
   opened.pop()?.close();

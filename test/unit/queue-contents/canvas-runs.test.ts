@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wishIn } from '#core/queue-contents/canvas-run-change.ts';
+import { actionOfPatch } from '#core/queue-contents/canvas-run-change.ts';
 import { canvasRunSelectionOf } from '#core/queue-contents/select-canvas-runs.ts';
 import { parseSelector } from '#core/queue-contents/selector.ts';
 import type { CanvasRun } from '#core/queue-contents/show-canvas-run.ts';
@@ -15,7 +15,7 @@ test.each([
   [{ retryFailed: 1 }, runOf('Failed', { retryFailed: 1 }), undefined],
   [{ promote: true }, runOf('Succeeded'), 'Workflow'],
 ])('a patch of a run without a Workflow with %j asks the operator for the right thing', (spec, run, wish) => {
-  expect(wishIn({ spec }, run)).toEqual({ ok: true, value: wish });
+  expect(actionOfPatch({ spec }, run)).toEqual({ ok: true, value: wish });
 });
 
 test.each([
@@ -27,7 +27,7 @@ test.each([
   [{ spec: { retryFailed: 1 } }, runOf('Running'), 'canvas-1 is Running'],
   [{ spec: { promote: true, cancel: true } }, runOf('Running'), 'cannot be combined'],
 ])('the patch %j is refused, and nothing of it is dropped', (patch, run, sentence) => {
-  expect(wishIn(patch, run)).toEqual({ ok: false, error: expect.stringContaining(sentence) as string });
+  expect(actionOfPatch(patch, run)).toEqual({ ok: false, error: expect.stringContaining(sentence) as string });
 });
 
 test.each([

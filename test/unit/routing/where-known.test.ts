@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { type Crew, whereKnown } from '#core/routing/where-known.ts';
+import { type WorkerGroup, whereKnown } from '#core/routing/where-known.ts';
 
-const crew = (pool: string, image: string, hasRefused = false): Crew => ({ pool, image, hasRefused });
+const crew = (pool: string, image: string, hasRefused = false): WorkerGroup => ({ pool, image, hasRefused });
 const long = 60_000;
 
 test.each([

@@ -2,18 +2,18 @@ import { run48Of } from '#core/base/task-id.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import {
   droppedAtOnce,
-  endShelfOf,
+  endListOf,
   owedAtOnce,
   rememberedMs,
   rememberedNames,
   type ObjectlessChange,
   type ObjectlessStore,
   type ObjectlessWrite,
-  type Shelf,
-  type ShelfBounds,
-  type ShelvedRun,
+  type CanvasRunList,
+  type CanvasRunRetention,
+  type ListedCanvasRun,
 } from '#io/objectless/objectless-store.ts';
-import { oldestFirst, type ObjectlessRequest, type ShelfPage } from '#io/objectless/run-queries.ts';
+import { oldestFirst, type ObjectlessRequest, type RunListQuery } from '#io/objectless/run-queries.ts';
 import { headText, parseRun, specText } from '#io/objectless/objectless-text.ts';
 import { MemoryRecordStore, type RecordSurroundings } from './memory-record-store.ts';
 import { findEntry, removeEntry } from './record-data.ts';
@@ -29,7 +29,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     this.records = new MemoryRecordStore(this, around);
   }
 
-  list(shelf: Shelf, { after, most }: ShelfPage): Promise<readonly ShelvedRun[]> {
+  list(shelf: CanvasRunList, { after, most }: RunListQuery): Promise<readonly ListedCanvasRun[]> {
     const older = this.#on(shelf).filter((entry) => after === undefined || oldestFirst(entry, after) < 0);
     const page = older.toReversed().slice(0, most);
     return Promise.resolve(
@@ -37,8 +37,8 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     );
   }
 
-  counts(): Promise<Readonly<Record<Shelf, number>>> {
-    const count = (shelf: Shelf): number => this.#on(shelf).length;
+  counts(): Promise<Readonly<Record<CanvasRunList, number>>> {
+    const count = (shelf: CanvasRunList): number => this.#on(shelf).length;
     return Promise.resolve({ Live: count('Live'), Succeeded: count('Succeeded'), Failed: count('Failed') });
   }
 
@@ -85,7 +85,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     return Promise.resolve({ revision, hasRecords, hasReleased: false, asked: [...asked.values()], owed });
   }
 
-  trim({ nowMs, succeeded, failed, bytes }: ShelfBounds): Promise<number> {
+  trim({ nowMs, succeeded, failed, bytes }: CanvasRunRetention): Promise<number> {
     const { entries, apart } = this.data;
     const before = entries.size;
     const drop = ({ name }: Entry): boolean => before - entries.size < droppedAtOnce && entries.delete(name);
@@ -128,7 +128,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     const { run } = write;
     const known = this.data.entries.get(run.metadata.name);
     const isOwed = run.objectless.isOwed === true;
-    const end = write.is === 'End' && { shelf: endShelfOf(run), atMs, expiresAtMs: write.expiresAtMs, isOwed };
+    const end = write.is === 'End' && { shelf: endListOf(run), atMs, expiresAtMs: write.expiresAtMs, isOwed };
     if (known !== undefined) this.data.entries.set(known.name, { ...known, head: headText(run), ...end });
   }
 
@@ -149,7 +149,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
   }
 
   /** The oldest first. */
-  #on(shelf: Shelf): readonly Entry[] {
+  #on(shelf: CanvasRunList): readonly Entry[] {
     return [...this.data.entries.values()].filter((entry) => entry.shelf === shelf).sort(oldestFirst);
   }
 }

@@ -4,7 +4,7 @@ import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
 import { isComplete, type RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
-import { oldestFirst, type ObjectlessRequest, type ShelfMark } from '#io/objectless/run-queries.ts';
+import { oldestFirst, type ObjectlessRequest, type RunListCursor } from '#io/objectless/run-queries.ts';
 import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '#io/sent-canvases/record-store.ts';
 import type {
   AddVerdict,
@@ -43,7 +43,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     return Promise.resolve(parts === undefined ? records.map((each) => each && withoutMessage(each)) : records);
   }
 
-  list(...[order, { after, most }]: Parameters<RecordStore['list']>): Promise<readonly ShelfMark[]> {
+  list(...[order, { after, most }]: Parameters<RecordStore['list']>): Promise<readonly RunListCursor[]> {
     const marks = this.#in(order).map(markOf);
     const older = marks.filter((mark) => after === undefined || oldestFirst(mark, after) < 0);
     return Promise.resolve(older.toReversed().slice(0, most));
@@ -234,13 +234,13 @@ function withoutMessage(record: RunRecord): RunRecord {
   return { ...record, message: '' };
 }
 
-function markOf({ record, finished }: RecordEntry): ShelfMark {
+function markOf({ record, finished }: RecordEntry): RunListCursor {
   return { name: record.name, atMs: finished?.atMs ?? record.sentAtMs };
 }
 
 /** The first entries of each queue. */
 function headsOf(backlog: readonly BacklogEntry[]): readonly BacklogEntry[] {
-  const mark = ({ name, dueAtMs }: BacklogEntry): ShelfMark => ({ name, atMs: Math.floor(dueAtMs) });
+  const mark = ({ name, dueAtMs }: BacklogEntry): RunListCursor => ({ name, atMs: Math.floor(dueAtMs) });
   const inOrder = backlog.toSorted((one, other) => oldestFirst(mark(one), mark(other)));
   const queues = [...new Set(backlog.map(({ queue }) => queue))].sort();
   return queues.flatMap((queue) => inOrder.filter((each) => each.queue === queue).slice(0, HEADS_BATCH_SIZE));

@@ -1,4 +1,4 @@
-import type { Asked, Shelf } from '#io/objectless/objectless-store.ts';
+import type { Asked, CanvasRunList } from '#io/objectless/objectless-store.ts';
 import { noRecordData, type RecordData } from './record-data.ts';
 
 export interface Entry {
@@ -6,7 +6,7 @@ export interface Entry {
   readonly uid: string;
   readonly head: string;
   readonly spec: string;
-  readonly shelf: Shelf;
+  readonly shelf: CanvasRunList;
   readonly atMs: number;
   readonly expiresAtMs: number;
   /** It has ended, and is owed a Workflow. */

@@ -92,8 +92,8 @@ export class OperatorParking {
    */
   async #findMaxPriority(queue: string): Promise<number | undefined> {
     const { client, prefix, transport } = this.#options;
-    const hasWish = (await answered(client.hexists(new BrokerKeys(prefix).wishes, queue))) === 1;
-    if (hasWish || !(await transport.waiting([queue])).has(queue)) return undefined;
+    const hasDeclaration = (await answered(client.hexists(new BrokerKeys(prefix).queueDeclarations, queue))) === 1;
+    if (hasDeclaration || !(await transport.waiting([queue])).has(queue)) return undefined;
     const difference = await transport.compare({ queue });
     return Number(/^x-max-priority .* and '(\d+)'/.exec(difference ?? '')?.[1] ?? 0) || undefined;
   }

@@ -107,7 +107,7 @@ export class RedisClaims {
       deaths: keys.deaths,
       rules: keys.traffic,
       void: keys.void(incarnation),
-      bells: keys.bell(''),
+      bells: keys.wakeList(''),
       wantsKeys: true,
       ...(options.parks === true ? { parks: true } : {}),
     });
