@@ -19,7 +19,7 @@ import type { JobDeps } from './maintenance/job.ts';
 import { jobs } from './maintenance/jobs.ts';
 import { RememberedQueues } from './maintenance/remembered-queues.ts';
 import { runJobs } from './maintenance/run-jobs.ts';
-import { ObjectlessRuns } from './objectless/objectless-runs.ts';
+import { CanvasRunRegistry } from './objectless/objectless-runs.ts';
 import { QueueImages } from './observed/queue-images.ts';
 import { AskedPools } from './observed/asked-pools.ts';
 import { CanvasHolds } from './observed/canvas-holds.ts';
@@ -119,9 +119,9 @@ function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptio
     },
     timesStepsIn: (namespace) => reflectors.workerPools.group(aheadGroup(namespace)).length > 0,
   });
-  const objectless = new ObjectlessRuns({
+  const objectless = new CanvasRunRegistry({
     ...{ ...shared, connections, isLeading, engines, history },
-    storeOn: (connection) => ports.objectlessOn(client, connection),
+    storeOn: (connection) => ports.canvasRunStoreOn(client, connection),
   });
   return {
     ...{ ...shared, connections, depths, engines, objectless, history },

@@ -18,7 +18,7 @@ import { storeOnRedis } from './objectless/store-on-redis.ts';
 export interface TermPorts {
   readonly open: typeof openConnection;
   readonly engineOn: typeof engineOnRedis;
-  readonly objectlessOn: typeof storeOnRedis;
+  readonly canvasRunStoreOn: typeof storeOnRedis;
   /** Where the states of canvases are stored for their clients. */
   readonly resultsOn: (connection: OpenConnection) => ResultStore;
   /** Absent if the stores keep ended runs forever. */
@@ -38,7 +38,7 @@ export interface TermPorts {
 export const realPorts: TermPorts = {
   open: openConnection,
   engineOn: engineOnRedis,
-  objectlessOn: storeOnRedis,
+  canvasRunStoreOn: storeOnRedis,
   resultsOn: resultsOnRedis,
   retentionOn: retentionOnRedis,
   renewKeys,

@@ -25,7 +25,7 @@ export const limits = {
   /** Number of Workflows for the sent canvases of one queue that may run concurrently. */
   runningCanvases: 10_000,
   /** Total message size of one queue's live CanvasRuns. Further canvases wait in the queue. */
-  liveObjectlessBytes: 32 * 1024 * 1024,
+  liveCanvasRunBytes: 32 * 1024 * 1024,
   /** Number of elements and handlers in a worker-driven run. */
   smallRunSteps: 32,
   /** Size of the canvas of a worker-driven run, as JSON. */
@@ -40,9 +40,9 @@ export const limits = {
   /** Total size of one queue's live large canvases. Further canvases wait in the queue. */
   liveLargeCanvasBytes: 128 * 1024 * 1024,
   /** Number of unsuccessful CanvasRuns that a connection retains after they have ended. */
-  failedObjectless: 50_000,
+  failedCanvasRuns: 50_000,
   /** Total size of a connection's CanvasRuns in Redis. Above it, the oldest finished ones are deleted. */
-  objectlessBytes: 384 * 1024 * 1024,
+  storedCanvasRunBytes: 384 * 1024 * 1024,
   /** Number of earlier scaling decisions in the status of a WorkerPool. */
   earlierDecisions: 10,
   /** Dead letters of one queue; the oldest are dropped. */

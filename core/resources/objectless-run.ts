@@ -6,7 +6,7 @@ import type { Workflow } from './workflow.ts';
  * A CanvasRun has the fields of a Workflow, and `objectless` in addition. It is stored as JSON, which other versions
  * also read: add fields, but never change their meaning.
  */
-export interface ObjectlessRun extends Workflow {
+export interface StoredCanvasRun extends Workflow {
   readonly objectless: {
     /** The connection whose results Redis stores the run. */
     readonly connection: string;
@@ -36,14 +36,14 @@ export interface ObjectlessRun extends Workflow {
   };
 }
 
-export function isObjectless(workflow: Workflow): workflow is ObjectlessRun {
+export function isStoredCanvasRun(workflow: Workflow): workflow is StoredCanvasRun {
   return 'objectless' in workflow;
 }
 
 /** The annotation on a Workflow that the operator created by promoting a CanvasRun: `<connection>/<UID of the run>`. */
-export const objectlessAnnotation = 'arpeggio.dev/objectless-run';
+export const promotedRunAnnotation = 'arpeggio.dev/objectless-run';
 
-export interface ObjectlessOrigin {
+export interface PromotionOrigin {
   readonly connection: string;
   readonly uid: string;
 }
@@ -52,7 +52,7 @@ export interface ObjectlessOrigin {
  * Parses the promotion annotation. Anybody may have written it: only `status.runUid` proves that the run belongs to the
  * Workflow.
  */
-export function objectlessOriginOf({ metadata }: Pick<Workflow, 'metadata'>): ObjectlessOrigin | undefined {
-  const [connection, uid] = metadata.annotations?.[objectlessAnnotation]?.split('/') ?? [];
+export function promotionOriginOf({ metadata }: Pick<Workflow, 'metadata'>): PromotionOrigin | undefined {
+  const [connection, uid] = metadata.annotations?.[promotedRunAnnotation]?.split('/') ?? [];
   return connection === undefined || uid === undefined ? undefined : { connection, uid };
 }

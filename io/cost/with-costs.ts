@@ -21,7 +21,7 @@ export async function pastWithCosts<Run extends { readonly summary: PastSummary 
 }
 
 /** Adds the current costs to CanvasRuns, whose status is not written again after they end. */
-export async function objectlessWithCosts<Run extends Workflow>(
+export async function canvasRunsWithCosts<Run extends Workflow>(
   kept: KeptCosts,
   runs: readonly Run[],
 ): Promise<readonly Run[]> {

@@ -3,7 +3,7 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { planVersion } from '#core/canvas/plan.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { firstRoundOf, statusOfStored, type RunDetails } from '#core/sent-canvases/stored-status.ts';
 import type { AttemptReport } from '#core/workflow/decide/observation.ts';
@@ -84,7 +84,7 @@ export function parseSmallState({ uid, state }: Pick<SmallRecord, 'uid' | 'state
 /**
  * Converts a legacy record into the CanvasRun that readers see. Undefined for a record that no operator has written.
  */
-export function shownSmallRun(record: SmallRecord, nowMs: number): ObjectlessRun | undefined {
+export function shownSmallRun(record: SmallRecord, nowMs: number): StoredCanvasRun | undefined {
   const [run, state] = [parseRun(record.head, record.spec), parseSmallState(record)];
   if (run === undefined || state === undefined) return undefined;
   const { metadata, objectless } = run;

@@ -2,8 +2,8 @@
 // stores in Redis and in memory.
 
 /** What a user may request for a CanvasRun. `Workflow` promotes it to a Workflow object. */
-export const objectlessRequests = ['Workflow', 'Cancel', 'Retry'] as const;
-export type ObjectlessRequest = (typeof objectlessRequests)[number];
+export const canvasRunRequests = ['Workflow', 'Cancel', 'Retry'] as const;
+export type CanvasRunRequest = (typeof canvasRunRequests)[number];
 
 export interface RunListCursor {
   readonly atMs: number;

@@ -4,7 +4,7 @@
 import type { DirectRoutes, DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import type { RecordMeta, RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
-import type { ObjectlessRequest, RunListCursor, RunListQuery } from '../objectless/run-queries.ts';
+import type { CanvasRunRequest, RunListCursor, RunListQuery } from '../objectless/run-queries.ts';
 
 /** The position of a run among those that wait for capacity in the engine. */
 export interface BacklogEntry {
@@ -86,7 +86,7 @@ export interface RecordReader {
   /** The operator's setting `showResults`, as it last stored it. The data API does not have that setting itself. */
   showsResults(): Promise<boolean>;
   /** Leaves a request for the operator. False if there is no such record. */
-  request(name: string, request: ObjectlessRequest): Promise<boolean>;
+  request(name: string, request: CanvasRunRequest): Promise<boolean>;
   sizes(): Promise<Readonly<Record<'Live' | 'Succeeded', number>>>;
 }
 

@@ -15,9 +15,9 @@ export function workflowNameOf(taskId: string): string {
  * The third group of a CanvasRun's UID. It makes the UID a UUID of version 8, while those of Kubernetes objects are of
  * version 4.
  */
-export const objectlessUidMark = '8a7e';
+export const canvasRunUidMarker = '8a7e';
 
 /** Builds a CanvasRun's UID from a random UUID and `tag`, the eight digits that identify the connection. */
-export function objectlessUidOf(tag: string, random: string): string {
-  return `${random.slice(0, 14)}${objectlessUidMark}-8${random.slice(20, 28)}${tag}`;
+export function canvasRunUidOf(tag: string, random: string): string {
+  return `${random.slice(0, 14)}${canvasRunUidMarker}-8${random.slice(20, 28)}${tag}`;
 }

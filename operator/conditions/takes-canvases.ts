@@ -15,7 +15,7 @@ const messages: Readonly<Record<CanvasBound, (maxRunning: number | undefined) =>
   TooManyRuns: () =>
     `it has ${limits.runningCanvases} live runs besides its small ones, the most for one queue; add workers where they wait, or send canvases to several TaskQueues`,
   TooManyBytes: () =>
-    `its live runs have ${limits.liveObjectlessBytes / mib} MiB of messages in Redis or ${limits.liveLargeCanvasBytes / mib} MiB of large canvases, the most for one queue; pass addresses of large things, or send canvases to several TaskQueues`,
+    `its live runs have ${limits.liveCanvasRunBytes / mib} MiB of messages in Redis or ${limits.liveLargeCanvasBytes / mib} MiB of large canvases, the most for one queue; pass addresses of large things, or send canvases to several TaskQueues`,
   OperatorFull: () =>
     "some of its runs wait for the operator's memory; delete ended Workflows or raise the chart's resources.limits.memory, up to 4Gi",
   WorkflowsForbidden: () =>

@@ -10,7 +10,7 @@ import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import { cacheKeys } from '#io/cache/redis/cache-scripts.ts';
 import { historyKeys } from '#io/history/redis/history-keys.ts';
 import { logKeys } from '#io/logs/kept-logs.ts';
-import { objectlessKey } from '#io/objectless/redis/redis-objectless-store.ts';
+import { canvasRunKey } from '#io/objectless/redis/redis-objectless-store.ts';
 import { estimateKeyBytes } from '#io/redis/read-memory.ts';
 import type { MemoryConsumer } from '../conditions/redis-memory-available.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
@@ -80,7 +80,7 @@ function recordGroups({ ref, results: client, settings, namespaceUid: uid = '' }
     { what: 'cached results', keys: Object.values(cacheKeys(prefix, namespaceUid)) },
     {
       what: 'the records of sent canvases',
-      keys: (['heads', 'specs', 'apart'] as const).map((name) => objectlessKey(store, name)),
+      keys: (['heads', 'specs', 'apart'] as const).map((name) => canvasRunKey(store, name)),
     },
   ];
 }

@@ -18,7 +18,7 @@ import type { StalledQueues } from '../depths/stalled-queues.ts';
 import type { RunHistory } from '../history/run-history.ts';
 import type { EngineRegistry } from '../engines/engine-registry.ts';
 import type { Controller, RunningController } from '../control/controller.ts';
-import type { ObjectlessRuns } from '../objectless/objectless-runs.ts';
+import type { CanvasRunRegistry } from '../objectless/objectless-runs.ts';
 import type { AskedPools } from '../observed/asked-pools.ts';
 import type { CanvasHolds } from '../observed/canvas-holds.ts';
 import type { DeletedNamespaces } from '../observed/deleted-namespaces.ts';
@@ -66,7 +66,7 @@ export interface ControllerDeps {
   /** The runs for which pools keep pods that `startAhead` has started. */
   readonly heldPods: Pick<HeldPods, 'setHolds'>;
   /** The live CanvasRuns: runs that have no Workflow object. */
-  readonly objectless: ObjectlessRuns;
+  readonly objectless: CanvasRunRegistry;
   readonly ports: TermPorts;
   readonly events: EventRecorder;
   readonly log: Log;

@@ -8,7 +8,7 @@ import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { nameOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import type { ObjectlessRuns } from '../objectless/objectless-runs.ts';
+import type { CanvasRunRegistry } from '../objectless/objectless-runs.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import { BriefCrowds, isBriefFlood, type Crowd } from './brief-crowds.ts';
 
@@ -38,7 +38,7 @@ export interface DrivenFacts {
 
 export interface RunCostsDeps {
   readonly reflectors: Pick<Reflectors, 'workflows'>;
-  readonly objectless: Pick<ObjectlessRuns, 'subscribe' | 'sentAtMs'>;
+  readonly objectless: Pick<CanvasRunRegistry, 'subscribe' | 'sentAtMs'>;
   readonly nowMs: () => number;
   /** Whether pools have pods whose time has not been fully charged. */
   readonly hasPods: (namespace: string) => boolean;

@@ -83,17 +83,17 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
 
 function servedResources(history: HistoryDeps & { readonly door: QueueGateway }): readonly ServedResource[] {
   const { client, door } = history;
-  const objectless = new CanvasRunGateway(client, door);
-  const workflows = new WorkflowNames(client, objectless);
+  const canvasRuns = new CanvasRunGateway(client, door);
+  const workflows = new WorkflowNames(client, canvasRuns);
   const contents = { door, workflows, gone: new RecentlyGone() };
   const tasks = [new DeadLetters(contents), new QueuedTasks(client, contents), new TaskResults(contents)];
-  const runs = new RunGateway(door, history, objectless);
+  const runs = new RunGateway(door, history, canvasRuns);
   const withStarts = withRecordedStarts.bind(undefined, client);
   const ofRuns = [
-    new WorkflowTasks({ door, runs, workflows: new ListedWorkflows(client, objectless), withStarts }),
+    new WorkflowTasks({ door, runs, workflows: new ListedWorkflows(client, canvasRuns), withStarts }),
     new WorkflowProgresses(door, runs),
     new PastWorkflows(history),
-    new CanvasRuns(objectless),
+    new CanvasRuns(canvasRuns),
     new CacheEntries(door),
   ];
   const counts = [new Backlogs(door), new KeyBacklogs(door)];

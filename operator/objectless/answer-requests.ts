@@ -2,17 +2,17 @@
 // to a Workflow. The requests wait in Redis, where `ConnectionRuns` polls them.
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
-import type { Asked, ObjectlessStore } from '#io/objectless/objectless-store.ts';
+import type { Asked, CanvasRunStore } from '#io/objectless/objectless-store.ts';
 import type { RunAudit } from '../sent-canvases/run-audit.ts';
 import { cancel, promote } from '../sent-canvases/take-over.ts';
 import { askedSpec, withSpec, withWanted } from './changed-run.ts';
 import type { LiveCanvasRuns } from './live-shelf.ts';
-import type { ObjectlessOptions } from './objectless-options.ts';
+import type { CanvasRunOptions } from './objectless-options.ts';
 
-interface RequestContext extends Pick<ObjectlessOptions, 'client' | 'reflectors'> {
+interface RequestContext extends Pick<CanvasRunOptions, 'client' | 'reflectors'> {
   readonly namespace: string;
   readonly shelf: LiveCanvasRuns;
-  readonly store: ObjectlessStore;
+  readonly store: CanvasRunStore;
   /** Undefined if the connection has no runs outside the engine. */
   readonly audit: RunAudit | undefined;
 }

@@ -3,10 +3,10 @@
 // ended runs.
 import { errorText } from '#core/base/error-text.ts';
 import { limits } from '#core/base/limits.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import { droppedAtOnce, type ObjectlessStore } from '#io/objectless/objectless-store.ts';
+import { droppedAtOnce, type CanvasRunStore } from '#io/objectless/objectless-store.ts';
 import type { ConnectionRef, OpenConnection } from '../connections/connection-state.ts';
 import { isLive, ttlMsOf } from '../controllers/workflow/workflow-settings.ts';
 import { queuesOf } from '../observed/routed-queue.ts';
@@ -18,8 +18,8 @@ import { withWanted } from './changed-run.ts';
 import { HandOvers } from './hand-overs.ts';
 import { LiveCanvasRuns } from './live-shelf.ts';
 import { maxFinishedOf } from './object-places.ts';
-import type { ObjectlessOptions } from './objectless-options.ts';
-import { newObjectlessUid, tagOf } from './objectless-uid.ts';
+import type { CanvasRunOptions } from './objectless-options.ts';
+import { newCanvasRunUid, tagOf } from './objectless-uid.ts';
 import { RunSearch } from './run-search.ts';
 import { WorkflowGrants } from './workflow-grants.ts';
 
@@ -28,7 +28,7 @@ const pollsBetweenTrims = 4;
 const pollsBetweenSweeps = 120;
 
 export interface ConnectionListener extends Pick<AuditOptions, 'hasCapacity'> {
-  readonly onChange: (change: Change<ObjectlessRun>) => void;
+  readonly onChange: (change: Change<StoredCanvasRun>) => void;
   /**
    * Called when the live runs have been read for the first time, when the audit has started, and when a search has
    * ended.
@@ -43,7 +43,7 @@ export class ConnectionRuns {
   readonly shelf: LiveCanvasRuns;
   readonly handOvers: HandOvers;
   readonly search: RunSearch;
-  readonly #options: ObjectlessOptions;
+  readonly #options: CanvasRunOptions;
   readonly #listener: ConnectionListener;
   readonly #grants: WorkflowGrants;
   /**
@@ -64,12 +64,12 @@ export class ConnectionRuns {
   #isClosed = false;
   #stop: () => void = () => undefined;
 
-  constructor(ref: ConnectionRef, options: ObjectlessOptions, listener: ConnectionListener) {
+  constructor(ref: ConnectionRef, options: CanvasRunOptions, listener: ConnectionListener) {
     this.ref = ref;
     this.tag = tagOf(ref);
     this.#options = options;
     this.#listener = listener;
-    const onChange = (change: Change<ObjectlessRun>): void => {
+    const onChange = (change: Change<StoredCanvasRun>): void => {
       this.handOvers.onRunChanged(change.key.slice(ref.namespace.length + 1));
       listener.onChange(change);
     };
@@ -98,7 +98,7 @@ export class ConnectionRuns {
   }
 
   newUid(): string {
-    return newObjectlessUid(this.tag, () => this.#options.timers.chance());
+    return newCanvasRunUid(this.tag, () => this.#options.timers.chance());
   }
 
   /** Call it when the state of the connection has changed. */
@@ -181,7 +181,7 @@ export class ConnectionRuns {
     return queuesOf(this.#options.reflectors, this.ref).some(({ spec }) => spec.canvases !== undefined);
   }
 
-  async #open(): Promise<ObjectlessStore | undefined> {
+  async #open(): Promise<CanvasRunStore | undefined> {
     const connection = this.#connection;
     const store = connection && (await this.#options.storeOn(connection));
     if (store === undefined) return undefined;
@@ -193,7 +193,7 @@ export class ConnectionRuns {
     return store;
   }
 
-  async #attend(store: ObjectlessStore): Promise<void> {
+  async #attend(store: CanvasRunStore): Promise<void> {
     const { shelf, ref } = this;
     if (!this.#isLoaded) {
       await shelf.agree();
@@ -213,7 +213,7 @@ export class ConnectionRuns {
   }
 
   /** Returns false while runs outside the engine may exist but the audit cannot start yet. */
-  async #runAudit(store: ObjectlessStore): Promise<boolean> {
+  async #runAudit(store: CanvasRunStore): Promise<boolean> {
     if (!this.#hasRecords && !this.#hasReleased && !this.#takesCanvases()) return true;
     const audit = await this.#openAudit(store);
     if (audit === undefined) return false;
@@ -223,7 +223,7 @@ export class ConnectionRuns {
   }
 
   /** Returns undefined while the engine is opening. */
-  async #openAudit(store: ObjectlessStore): Promise<RunAudit | undefined> {
+  async #openAudit(store: CanvasRunStore): Promise<RunAudit | undefined> {
     const [connection, { engines, isLeading }] = [this.#connection, this.#options];
     const found = connection && store === this.shelf.store && isLeading() ? engines.get(connection) : undefined;
     if (connection === undefined || found === undefined || 'waiting' in found) return undefined;
@@ -249,16 +249,16 @@ export class ConnectionRuns {
     this.#driven = undefined;
   }
 
-  async #tidy(store: ObjectlessStore): Promise<void> {
+  async #tidy(store: CanvasRunStore): Promise<void> {
     this.#polls += 1;
     if (this.#polls % pollsBetweenTrims === 0) await this.#trim(store);
     if (this.#polls % pollsBetweenSweeps === 1) await this.#sweepApart(store);
   }
 
-  async #trim(store: ObjectlessStore): Promise<void> {
+  async #trim(store: CanvasRunStore): Promise<void> {
     const { reflectors, nowMs } = this.#options;
     const succeeded = maxFinishedOf(queuesOf(reflectors, this.ref));
-    const bounds = { nowMs: nowMs(), succeeded, failed: limits.failedObjectless, bytes: limits.objectlessBytes };
+    const bounds = { nowMs: nowMs(), succeeded, failed: limits.failedCanvasRuns, bytes: limits.storedCanvasRunBytes };
     while ((await store.trim(bounds)) === droppedAtOnce && !this.#isClosed);
   }
 
@@ -266,7 +266,7 @@ export class ConnectionRuns {
    * Deletes offloaded canvases that belong to neither a CanvasRun nor a Workflow. A promoted run is removed from the
    * store only after its Workflow owns it, so it is always found in one of the two.
    */
-  async #sweepApart(store: ObjectlessStore): Promise<void> {
+  async #sweepApart(store: CanvasRunStore): Promise<void> {
     const { workflows } = this.#options.reflectors;
     const left = new Set(await store.apartUids());
     for (const workflow of left.size === 0 ? [] : workflows.list()) left.delete(runUidOf(workflow));
@@ -276,6 +276,6 @@ export class ConnectionRuns {
   }
 }
 
-function hasFailed({ status }: ObjectlessRun): boolean {
+function hasFailed({ status }: StoredCanvasRun): boolean {
   return status?.state !== 'Succeeded' && status?.state !== 'Cancelled';
 }

@@ -1,7 +1,7 @@
 // The two API server writes that promote a CanvasRun to a Workflow: create the object, then copy the run's status to
 // it. Both are idempotent. `HandOvers` decides when they run.
 import { plainLine } from '#core/base/plain-text.ts';
-import { objectlessAnnotation, objectlessOriginOf, type ObjectlessRun } from '#core/resources/objectless-run.ts';
+import { promotedRunAnnotation, promotionOriginOf, type StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { withGitOpsCondition } from '#core/workflow/status/gitops-conditions.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -24,10 +24,10 @@ export type MadeWorkflow =
   | { readonly is: 'NamespaceGone' };
 
 /** Creates the Workflow of a run, or finds the one that an earlier attempt created. Throws `KubeError`. */
-export async function makeWorkflow(run: ObjectlessRun, { client }: HandOverDeps): Promise<MadeWorkflow> {
+export async function makeWorkflow(run: StoredCanvasRun, { client }: HandOverDeps): Promise<MadeWorkflow> {
   const { apiVersion, kind, spec, objectless } = run;
   const { name, namespace, uid, labels = {} } = run.metadata;
-  const annotations = { ...run.metadata.annotations, [objectlessAnnotation]: `${objectless.connection}/${uid}` };
+  const annotations = { ...run.metadata.annotations, [promotedRunAnnotation]: `${objectless.connection}/${uid}` };
   const wanted = { apiVersion, kind, metadata: { name, namespace, labels, annotations }, spec };
   try {
     return { is: 'Made', workflow: await createObject<Workflow>(client, resources.workflows, wanted) };
@@ -36,13 +36,13 @@ export async function makeWorkflow(run: ObjectlessRun, { client }: HandOverDeps)
     if (error.isNamespaceGoing || error.code === 'NotFound') return { is: 'NamespaceGone' };
     // The API server reports an exceeded quota before a name conflict, so the Workflow may exist despite the error.
     const found = await readObject<Workflow>(client, resources.workflows, { namespace, name });
-    if (found !== undefined && objectlessOriginOf(found)?.uid === uid) return { is: 'Made', workflow: found };
+    if (found !== undefined && promotionOriginOf(found)?.uid === uid) return { is: 'Made', workflow: found };
     return { is: 'Refused', why: error.message };
   }
 }
 
 /** Writes the run's status to its Workflow. From this write on, the Workflow owns the run. Throws `KubeError`. */
-export async function passRunTo(workflow: Workflow, run: ObjectlessRun, deps: HandOverDeps): Promise<void> {
+export async function passRunTo(workflow: Workflow, run: StoredCanvasRun, deps: HandOverDeps): Promise<void> {
   const runUid = run.metadata.uid;
   if (workflow.status?.runUid === runUid) return;
   const status = { ...ofFirstGeneration(run), runUid };
@@ -65,7 +65,7 @@ export function recordCanvasWarnings(
 }
 
 /** Adapts the run's status to a new object, which starts at generation 1 however often the run was changed before. */
-function ofFirstGeneration({ status, metadata }: ObjectlessRun): Workflow['status'] {
+function ofFirstGeneration({ status, metadata }: StoredCanvasRun): Workflow['status'] {
   if (status === undefined) return undefined;
   const observedGeneration = Number(status.observedGeneration === metadata.generation);
   const conditions = withGitOpsCondition(status.conditions ?? []).map((condition) => ({

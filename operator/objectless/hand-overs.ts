@@ -1,12 +1,12 @@
 // Promotes CanvasRuns, which exist only in Redis, to Workflow objects, with limited concurrency and retries. Every step
 // is idempotent, so the next leader can continue wherever this one stops.
 import { errorText } from '#core/base/error-text.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { withRefusal } from './changed-run.ts';
 import { makeWorkflow, passRunTo } from './hand-over.ts';
 import type { LiveCanvasRuns } from './live-shelf.ts';
-import type { ObjectlessOptions } from './objectless-options.ts';
+import type { CanvasRunOptions } from './objectless-options.ts';
 
 const atOnce = 8;
 /** How long to wait for the watch to show the promoted Workflow, and how long to wait after a failure. */
@@ -22,7 +22,7 @@ const smallRunsComeMs = 10_000;
  */
 export class HandOvers {
   readonly #liveRuns: LiveCanvasRuns;
-  readonly #options: ObjectlessOptions;
+  readonly #options: CanvasRunOptions;
   readonly #hasSmallRuns: () => boolean;
   /** The UIDs of the live runs whose promotion is requested, by name. */
   readonly #wanted = new Map<string, string>();
@@ -36,7 +36,7 @@ export class HandOvers {
   #goneSinceMs: number | undefined;
   #isClosed = false;
 
-  constructor(liveRuns: LiveCanvasRuns, options: ObjectlessOptions, hasSmallRuns: () => boolean) {
+  constructor(liveRuns: LiveCanvasRuns, options: CanvasRunOptions, hasSmallRuns: () => boolean) {
     this.#liveRuns = liveRuns;
     this.#options = options;
     this.#hasSmallRuns = hasSmallRuns;
@@ -51,12 +51,12 @@ export class HandOvers {
     return this.#wanted.size;
   }
 
-  isFrozen({ metadata }: ObjectlessRun): boolean {
+  isFrozen({ metadata }: StoredCanvasRun): boolean {
     return this.#frozen.has(metadata.uid);
   }
 
   /** Whether a Workflow owns the run. It stays true if that Workflow is deleted. */
-  hasPassed(run: ObjectlessRun): boolean {
+  hasPassed(run: StoredCanvasRun): boolean {
     const { uid } = run.metadata;
     if (this.#options.reflectors.workflows.get(keyOf(run))?.status?.runUid === uid) this.#passed.add(uid);
     return this.#passed.has(uid);
@@ -93,14 +93,14 @@ export class HandOvers {
   }
 
   /** Removes a promoted run from the live set. After a failure, `goOn` retries. */
-  #remove({ metadata: { name, uid } }: ObjectlessRun): void {
+  #remove({ metadata: { name, uid } }: StoredCanvasRun): void {
     this.#notBeforeMs.set(uid, this.#options.timers.nowMs() + againMs);
     this.#liveRuns
       .change(name, (run) => (run?.metadata.uid === uid ? { is: 'Remove', name } : undefined))
       .catch(() => undefined);
   }
 
-  async #try(run: ObjectlessRun): Promise<void> {
+  async #try(run: StoredCanvasRun): Promise<void> {
     const { name, uid } = run.metadata;
     this.#notBeforeMs.set(uid, Infinity);
     this.#working += 1;
@@ -131,7 +131,7 @@ export class HandOvers {
     await this.#liveRuns.abandon();
   }
 
-  async #handOver(run: ObjectlessRun): Promise<void> {
+  async #handOver(run: StoredCanvasRun): Promise<void> {
     const { log, timers } = this.#options;
     const { name, uid } = run.metadata;
     const made = await makeWorkflow(run, this.#options);

@@ -1,10 +1,10 @@
 // A write-through cache of one connection's live CanvasRuns (runs of sent canvases that have no Workflow object).
 // Memory changes only after Redis has accepted the write, and concurrent changes are batched into one call with
 // optimistic locking.
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import type { ObjectlessStore, ObjectlessWrite } from '#io/objectless/objectless-store.ts';
+import type { CanvasRunStore, CanvasRunWrite } from '#io/objectless/objectless-store.ts';
 
 const writesAtOnce = 500;
 /** Small, because the specs of restored runs may be large. */
@@ -16,7 +16,7 @@ const mostTries = 3;
  * Computes a write from the run's state at the time of the write. It may be called more than once. Undefined writes
  * nothing.
  */
-export type Step = (run: ObjectlessRun | undefined) => ObjectlessWrite | undefined;
+export type Step = (run: StoredCanvasRun | undefined) => CanvasRunWrite | undefined;
 
 interface Pending {
   readonly name: string;
@@ -29,7 +29,7 @@ export interface LiveCanvasRunsOptions {
   /** Generates a unique revision string. */
   readonly newRevision: () => string;
   readonly isLeading: () => boolean;
-  readonly onChange: (change: Change<ObjectlessRun>) => void;
+  readonly onChange: (change: Change<StoredCanvasRun>) => void;
 }
 
 /**
@@ -38,12 +38,12 @@ export interface LiveCanvasRunsOptions {
  */
 export class LiveCanvasRuns {
   readonly #options: LiveCanvasRunsOptions;
-  readonly #runs = new Map<string, ObjectlessRun>();
+  readonly #runs = new Map<string, StoredCanvasRun>();
   readonly #pending: Pending[] = [];
   /** The UIDs of abandoned runs whose deletion Redis has not confirmed, by name. */
   readonly #abandoned = new Map<string, string>();
   /** Undefined while the connection is not open. */
-  store: ObjectlessStore | undefined;
+  store: CanvasRunStore | undefined;
   /** Undefined until the runs have been loaded. */
   #revision: string | undefined;
   #isWriting = false;
@@ -56,7 +56,7 @@ export class LiveCanvasRuns {
     return this.#revision;
   }
 
-  get runs(): ReadonlyMap<string, ObjectlessRun> {
+  get runs(): ReadonlyMap<string, StoredCanvasRun> {
     return this.#runs;
   }
 
@@ -122,8 +122,8 @@ export class LiveCanvasRuns {
     throw new Error('another operator changes the runs without an object');
   }
 
-  #decide(batch: readonly Pending[]): readonly (ObjectlessWrite | undefined)[] {
-    const drafts = new Map<string, ObjectlessRun | undefined>();
+  #decide(batch: readonly Pending[]): readonly (CanvasRunWrite | undefined)[] {
+    const drafts = new Map<string, StoredCanvasRun | undefined>();
     return batch.map(({ name, step }) => {
       const write = step(drafts.has(name) ? drafts.get(name) : this.#runs.get(name));
       if (write !== undefined && write.is !== 'Answer' && !mayBeRefused(write)) drafts.set(name, liveAfter(write));
@@ -132,7 +132,7 @@ export class LiveCanvasRuns {
   }
 
   /** The indexes of the refused writes. Undefined if the store has another revision. */
-  async #send(store: ObjectlessStore, writes: readonly ObjectlessWrite[]): Promise<readonly number[] | undefined> {
+  async #send(store: CanvasRunStore, writes: readonly CanvasRunWrite[]): Promise<readonly number[] | undefined> {
     const { newRevision, nowMs } = this.#options;
     const from = this.#revision ?? '';
     if (writes.length === 0) return (await store.poll()).revision === from ? [] : undefined;
@@ -144,7 +144,7 @@ export class LiveCanvasRuns {
   }
 
   /** Gives memory and Redis the runs that each lacks. Returns false if the store has changed again in the meantime. */
-  async #merge(store: ObjectlessStore): Promise<boolean> {
+  async #merge(store: CanvasRunStore): Promise<boolean> {
     if (this.#revision !== undefined && !this.#options.isLeading()) throw new Error('another operator may lead');
     const { revision, runs } = await store.load();
     const stored = new Map(runs.map((run) => [run.metadata.name, run]));
@@ -164,12 +164,12 @@ export class LiveCanvasRuns {
     }
   }
 
-  #follow(write: ObjectlessWrite): void {
+  #follow(write: CanvasRunWrite): void {
     if (write.is !== 'Answer')
       this.#install(write.is === 'Remove' ? write.name : write.run.metadata.name, liveAfter(write));
   }
 
-  #install(name: string, object: ObjectlessRun | undefined): void {
+  #install(name: string, object: StoredCanvasRun | undefined): void {
     const previous = this.#runs.get(name);
     const known = object ?? previous;
     if (known === undefined) return;
@@ -180,16 +180,16 @@ export class LiveCanvasRuns {
 }
 
 /** Whether the store may refuse this kind of write. That cannot be decided from memory. */
-function mayBeRefused({ is }: ObjectlessWrite): boolean {
+function mayBeRefused({ is }: CanvasRunWrite): boolean {
   return is === 'Add' || is === 'Adopt' || is === 'TakeOver';
 }
 
-function liveAfter(write: Exclude<ObjectlessWrite, { is: 'Answer' }>): ObjectlessRun | undefined {
+function liveAfter(write: Exclude<CanvasRunWrite, { is: 'Answer' }>): StoredCanvasRun | undefined {
   return write.is === 'Remove' || write.is === 'End' ? undefined : write.run;
 }
 
 /** Of two different runs with the same name, each counts as newer. The one in Redis is checked first, so it wins. */
-function isNewer({ metadata }: ObjectlessRun, other: ObjectlessRun | undefined): boolean {
+function isNewer({ metadata }: StoredCanvasRun, other: StoredCanvasRun | undefined): boolean {
   if (other?.metadata.uid !== metadata.uid) return true;
   return Number(metadata.resourceVersion) > Number(other.metadata.resourceVersion);
 }

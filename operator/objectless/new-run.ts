@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -30,7 +30,7 @@ export function newRunOf(
   { wanted, notes, apart, bytes = 0, isWanted = apart !== undefined, isOwed }: NewRun,
   { connection, canvases: { workflowAfter = '0s' } = {} }: TaskQueueSpec,
   { uid, nowMs }: { readonly uid: string; readonly nowMs: number },
-): ObjectlessRun {
+): StoredCanvasRun {
   const { namespace = '' } = wanted.metadata;
   const added = { namespace, uid, resourceVersion: '1', generation: 1, creationTimestamp: secondsTimeOf(nowMs) };
   return {

@@ -2,7 +2,7 @@
 // have no Workflow object.
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
-import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
+import type { CanvasRunStore } from '#io/objectless/objectless-store.ts';
 import type { Config } from '../config.ts';
 import type { ConnectionRegistry } from '../connections/connection-registry.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
@@ -11,7 +11,7 @@ import type { RunHistory } from '../history/run-history.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import type { HandOverDeps } from './hand-over.ts';
 
-export interface ObjectlessOptions extends HandOverDeps {
+export interface CanvasRunOptions extends HandOverDeps {
   readonly reflectors: Pick<Reflectors, 'workflows' | 'taskQueues' | 'workerPools'>;
   readonly connections: Pick<ConnectionRegistry, 'get' | 'subscribe'>;
   readonly engines: Pick<EngineRegistry, 'engines' | 'get' | 'onOpen'>;
@@ -22,5 +22,5 @@ export interface ObjectlessOptions extends HandOverDeps {
   readonly nowMs: () => number;
   readonly timers: Timers;
   readonly isLeading: () => boolean;
-  readonly storeOn: (connection: OpenConnection) => Promise<ObjectlessStore>;
+  readonly storeOn: (connection: OpenConnection) => Promise<CanvasRunStore>;
 }

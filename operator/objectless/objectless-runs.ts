@@ -2,7 +2,7 @@
 // Controllers treat them as Workflows, but read, watch and patch them here instead of through the API server.
 import { limits } from '#core/base/limits.ts';
 import { run48Of } from '#core/base/task-id.ts';
-import { isObjectless, objectlessOriginOf, type ObjectlessRun } from '#core/resources/objectless-run.ts';
+import { isStoredCanvasRun, promotionOriginOf, type StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -10,14 +10,14 @@ import type { SmallRunCounts } from '#core/telemetry/cluster-gauges.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
+import type { CanvasRunStore } from '#io/objectless/objectless-store.ts';
 import type { RecordStore } from '#io/sent-canvases/record-store.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 import { withSpec, withStatus } from './changed-run.ts';
 import { ConnectionRuns } from './connection-runs.ts';
 import type { LiveCanvasRuns } from './live-shelf.ts';
 import { newRunOf, type NewRun } from './new-run.ts';
-import type { ObjectlessOptions } from './objectless-options.ts';
+import type { CanvasRunOptions } from './objectless-options.ts';
 import { tagIn, tagOf } from './objectless-uid.ts';
 
 /**
@@ -27,17 +27,17 @@ import { tagIn, tagOf } from './objectless-uid.ts';
 const engineBounds = { runs: 1_000, bytesOfRun: 32 * 1024 };
 
 /** The live CanvasRuns of all connections, for one term as leader. */
-export class ObjectlessRuns {
-  readonly #options: ObjectlessOptions;
+export class CanvasRunRegistry {
+  readonly #options: CanvasRunOptions;
   readonly #connections = new Map<string, ConnectionRuns>();
   readonly #byNamespace = new Map<string, readonly ConnectionRuns[]>();
   /** The connection of each live run, by the run's key. */
   readonly #connectionByRun = new Map<string, ConnectionRuns>();
-  readonly #listeners = new Set<(change: Change<ObjectlessRun>) => void>();
+  readonly #listeners = new Set<(change: Change<StoredCanvasRun>) => void>();
   readonly #loadListeners = new Set<(ref: ConnectionRef) => void>();
   readonly #stops: readonly (() => void)[];
 
-  constructor(options: ObjectlessOptions) {
+  constructor(options: CanvasRunOptions) {
     this.#options = options;
     options.engines.onOpen(({ ref }) => this.#connections.get(connectionKeyOf(ref))?.wake());
     const reroute = ({ key }: Change<KubeObject>): void => {
@@ -122,7 +122,7 @@ export class ObjectlessRuns {
     return new Set(found.flat().flatMap((record) => (record === undefined ? [] : run48Of(record.uid))));
   }
 
-  list(): ObjectlessRun[] {
+  list(): StoredCanvasRun[] {
     return [...this.#connections.values()].flatMap(({ shelf }) => [...shelf.runs.values()]);
   }
 
@@ -130,7 +130,7 @@ export class ObjectlessRuns {
    * Calls the listener on each change. A change without `object` means that the run has ended and was settled, was
    * promoted, or was abandoned.
    */
-  subscribe(listener: (change: Change<ObjectlessRun>) => void): () => void {
+  subscribe(listener: (change: Change<StoredCanvasRun>) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -163,14 +163,14 @@ export class ObjectlessRuns {
   }
 
   /** Like `patchStatus` for an object: throws `Conflict` if the run has changed since it was read. */
-  patchStatus(read: ObjectlessRun, patch: object): Promise<void> {
+  patchStatus(read: StoredCanvasRun, patch: object): Promise<void> {
     return this.#change(read, (run) =>
       run.metadata.resourceVersion === read.metadata.resourceVersion ? withStatus(run, patch) : undefined,
     );
   }
 
   /** Throws `Conflict` while the run is being promoted. Its Workflow must then be changed instead. */
-  patchSpec(read: ObjectlessRun, patch: object): Promise<void> {
+  patchSpec(read: StoredCanvasRun, patch: object): Promise<void> {
     return this.#change(read, (run) => withSpec(run, patch));
   }
 
@@ -179,13 +179,13 @@ export class ObjectlessRuns {
    * still store the outcome.
    */
   async settle(workflow: Workflow): Promise<void> {
-    if (isObjectless(workflow)) await this.#connectionByRun.get(keyOf(workflow))?.settle(workflow.metadata.name);
+    if (isStoredCanvasRun(workflow)) await this.#connectionByRun.get(keyOf(workflow))?.settle(workflow.metadata.name);
   }
 
   /** Reads the offloaded canvas of a Workflow. Undefined if it has none. Rejects while the store is unreachable. */
   async apartOf(workflow: Workflow): Promise<string | undefined> {
     const { namespace } = workflow.metadata;
-    const name = isObjectless(workflow) ? workflow.objectless.connection : objectlessOriginOf(workflow)?.connection;
+    const name = isStoredCanvasRun(workflow) ? workflow.objectless.connection : promotionOriginOf(workflow)?.connection;
     if (name === undefined || tagIn(runUidOf(workflow)) === undefined) return undefined;
     const { store } = this.#connect({ namespace, name }).shelf;
     if (store === undefined) throw new Error(`connection ${name}, which keeps the canvas, is not open`);
@@ -241,7 +241,7 @@ export class ObjectlessRuns {
     }
   }
 
-  async #change(read: ObjectlessRun, change: (run: ObjectlessRun) => ObjectlessRun | undefined): Promise<void> {
+  async #change(read: StoredCanvasRun, change: (run: StoredCanvasRun) => StoredCanvasRun | undefined): Promise<void> {
     const connectionRuns = this.#connectionByRun.get(keyOf(read));
     const isMade = await connectionRuns?.shelf.change(read.metadata.name, (run) => {
       const next = run?.metadata.uid !== read.metadata.uid || connectionRuns.handOvers.isFrozen(run) ? undefined : change(run);
@@ -252,7 +252,7 @@ export class ObjectlessRuns {
 
   /** Whether another leader may have created this Workflow for a CanvasRun, and not yet transferred the run to it. */
   #mayAwaitRun(object: Workflow): boolean {
-    const origin = object.status === undefined ? objectlessOriginOf(object) : undefined;
+    const origin = object.status === undefined ? promotionOriginOf(object) : undefined;
     if (origin === undefined) return false;
     const ref = { namespace: object.metadata.namespace, name: origin.connection };
     const connectionRuns = tagIn(origin.uid) === tagOf(ref) ? this.#connect(ref) : undefined;
@@ -291,7 +291,7 @@ function liveUidsOf(shelf: LiveCanvasRuns | undefined): readonly string[] {
 
 async function keptIn(
   shelf: LiveCanvasRuns,
-  store: ObjectlessStore,
+  store: CanvasRunStore,
   uids: readonly string[],
   kind: 'Live' | 'Any',
 ): Promise<ReadonlySet<string>> {

@@ -1,7 +1,7 @@
 // Generates and recognizes the UIDs of CanvasRuns (runs that have no Workflow object). They are shaped like Kubernetes
 // UIDs, but contain a fixed marker and end in a tag that identifies the run's connection.
 import { createHash } from 'node:crypto';
-import { objectlessUidMark as mark } from '#io/sent-canvases/run-names.ts';
+import { canvasRunUidMarker as mark } from '#io/sent-canvases/run-names.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 
 /**
@@ -13,7 +13,7 @@ export function tagOf(ref: ConnectionRef): string {
 }
 
 /** Generates the UID of a new CanvasRun. `chance` returns a random number in [0, 1). */
-export function newObjectlessUid(tag: string, chance: () => number): string {
+export function newCanvasRunUid(tag: string, chance: () => number): string {
   const digits = (count: number): string =>
     Math.floor(chance() * 16 ** count)
       .toString(16)

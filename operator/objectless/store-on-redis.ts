@@ -1,6 +1,6 @@
 import type { KubeClient } from '#io/kube/client.ts';
-import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
-import { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
+import type { CanvasRunStore } from '#io/objectless/objectless-store.ts';
+import { RedisCanvasRunStore } from '#io/objectless/redis/redis-objectless-store.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import { readNamespaceUid } from '../observed/namespace-uids.ts';
 
@@ -11,8 +11,8 @@ import { readNamespaceUid } from '../observed/namespace-uids.ts';
 export async function storeOnRedis(
   kube: KubeClient,
   { ref, results, settings, brokerClient }: OpenConnection,
-): Promise<ObjectlessStore> {
+): Promise<CanvasRunStore> {
   const namespaceUid = (await readNamespaceUid(kube, ref.namespace)) || ref.namespace;
   const location = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
-  return new RedisObjectlessStore({ ...location, rules: { client: brokerClient, prefix: settings.keyPrefix } });
+  return new RedisCanvasRunStore({ ...location, rules: { client: brokerClient, prefix: settings.keyPrefix } });
 }

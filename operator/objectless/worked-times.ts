@@ -1,10 +1,10 @@
 // Measures how long each CanvasRun has had a task running, by sampling its state slots. A run that reaches its queue's
 // `workflowAfter` is promoted to a Workflow.
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { slotBytes, slotStates, type Slots } from '#core/workflow/state/slots.ts';
 
 interface Timed {
-  readonly run: ObjectlessRun;
+  readonly run: StoredCanvasRun;
   readonly slots: Slots | undefined;
 }
 

@@ -1,8 +1,8 @@
 // Decides which CanvasRuns get a Workflow object although no user requested one: runs that were promised one, and long
 // runs. It respects each TaskQueue's limit on Workflows, and a rate limit.
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { Slots } from '#core/workflow/state/slots.ts';
-import { owedAtOnce, type ObjectlessStore } from '#io/objectless/objectless-store.ts';
+import { owedAtOnce, type CanvasRunStore } from '#io/objectless/objectless-store.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import { sentCanvasOf } from '../controllers/canvas/canvas-workflow.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
@@ -13,7 +13,7 @@ import { Allowance } from './allowance.ts';
 import type { HandOvers } from './hand-overs.ts';
 import type { LiveCanvasRuns } from './live-shelf.ts';
 import { remainingWorkflowQuota, isRunning } from './object-places.ts';
-import type { ObjectlessOptions } from './objectless-options.ts';
+import type { CanvasRunOptions } from './objectless-options.ts';
 import { WorkedTimes } from './worked-times.ts';
 
 /** Returns whether a queue may have another Workflow, and reserves `taken` of its quota. */
@@ -29,7 +29,7 @@ interface Candidate {
 /** The automatic promotions of one connection. */
 export class WorkflowGrants {
   readonly #ref: ConnectionRef;
-  readonly #options: ObjectlessOptions;
+  readonly #options: CanvasRunOptions;
   readonly #liveRuns: LiveCanvasRuns;
   readonly #handOvers: HandOvers;
   readonly #worked = new WorkedTimes();
@@ -39,7 +39,7 @@ export class WorkflowGrants {
 
   constructor(
     ref: ConnectionRef,
-    options: ObjectlessOptions,
+    options: CanvasRunOptions,
     { shelf, handOvers }: { shelf: LiveCanvasRuns; handOvers: HandOvers },
   ) {
     [this.#ref, this.#options, this.#liveRuns, this.#handOvers] = [ref, options, shelf, handOvers];
@@ -67,7 +67,7 @@ export class WorkflowGrants {
   /**
    * Promotes runs that ended without the Workflow that they were promised. They do not count against the queue's limit.
    */
-  async payEnded(names: readonly string[], store: ObjectlessStore, audit: RunAudit | undefined): Promise<void> {
+  async payEnded(names: readonly string[], store: CanvasRunStore, audit: RunAudit | undefined): Promise<void> {
     const capacity = this.#handOvers.areRefused ? 0 : owedAtOnce - this.#handOvers.size;
     const pay = async (name: string): Promise<void> => {
       if ((await audit?.takeOver(name, promote)) === true) return;
@@ -89,7 +89,7 @@ export class WorkflowGrants {
     }
   }
 
-  #long(runs: readonly ObjectlessRun[], audit: RunAudit | undefined): readonly Candidate[] {
+  #long(runs: readonly StoredCanvasRun[], audit: RunAudit | undefined): readonly Candidate[] {
     const timed = runs
       .filter(({ objectless }) => objectless.isOwed !== true)
       .map((run) => ({ run, slots: this.#slotsOf(run.metadata.uid), ...this.#candidateOf(run) }));
@@ -113,8 +113,8 @@ export class WorkflowGrants {
   }
 
   /** Makes a candidate of a run in the engine. After a failure the next poll finds the run again. */
-  #candidateOf(run: ObjectlessRun): Candidate {
-    const change = (now: ObjectlessRun | undefined) => now && ({ is: 'Change', run: promote(now) } as const);
+  #candidateOf(run: StoredCanvasRun): Candidate {
+    const change = (now: StoredCanvasRun | undefined) => now && ({ is: 'Change', run: promote(now) } as const);
     return {
       queue: queueOf(run),
       want: () => void this.#liveRuns.change(run.metadata.name, change).catch(() => undefined),

@@ -2,7 +2,7 @@
 // related objects, such as the pools of a queue, without scanning all objects.
 //
 // Each namespace is a group under its own name. The names of all other groups contain a colon, which no namespace does.
-import { objectlessOriginOf } from '#core/resources/objectless-run.ts';
+import { promotionOriginOf } from '#core/resources/objectless-run.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
@@ -15,7 +15,7 @@ import type { ConnectionRef } from '../connections/connection-state.ts';
 export function workflowGroups(workflow: Workflow): readonly string[] {
   const { metadata, status } = workflow;
   // A canvas that is too large for its object is stored on the connection through which it was sent.
-  const origin = objectlessOriginOf(workflow)?.connection;
+  const origin = promotionOriginOf(workflow)?.connection;
   const connections = [status?.home?.connection, ...(origin === undefined ? [] : [origin])];
   return [metadata.namespace, ...connections.map((name) => homeGroup(metadata.namespace, name))];
 }

@@ -2,7 +2,7 @@
 // the engine, as fast as the engine has capacity for them.
 import type { Canvas } from '#core/canvas/element.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import type { StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
 import { recoveredRun } from '#core/workflow/recovery/recover.ts';
@@ -76,7 +76,7 @@ export class ReleasedRuns {
   }
 }
 
-function canvasOf({ spec }: ObjectlessRun, { apart }: SmallRecord): Canvas {
+function canvasOf({ spec }: StoredCanvasRun, { apart }: SmallRecord): Canvas {
   return sentCanvasIn(apart || ((spec as WorkflowSpec).celeryCanvas ?? ''));
 }
 

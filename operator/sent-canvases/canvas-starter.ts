@@ -8,7 +8,7 @@ import { run48Of } from '#core/base/task-id.ts';
 import type { TaskElement } from '#core/canvas/element.ts';
 import { tasksIn } from '#core/canvas/inner-elements.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { backlogQueueOf } from '#core/sent-canvases/audit-verdict.ts';
@@ -30,7 +30,7 @@ import type { RunAudit } from './run-audit.ts';
 export interface QueuedCanvas {
   readonly queue: TaskQueue;
   /** The run that the canvas would have in the engine. */
-  readonly run: ObjectlessRun;
+  readonly run: StoredCanvasRun;
   readonly small: SmallCanvas;
   readonly isEngineFull: boolean;
   /** Gives the run to the engine. */

@@ -7,7 +7,7 @@ import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { recordIdOf } from '#core/base/task-id.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import {
@@ -37,7 +37,7 @@ export interface ReadingContext {
 
 export interface TranslatedRun {
   /** Without a status. */
-  readonly workflow: ObjectlessRun;
+  readonly workflow: StoredCanvasRun;
   readonly plan: Plan;
   /** The offloaded canvas in packed form, if it has hidden arguments. */
   readonly apart: string | undefined;

@@ -5,7 +5,7 @@
 // repeated.
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { backlogQueueOf, judgeRecord, type RecordVerdict } from '#core/sent-canvases/audit-verdict.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { BacklogEntry, Poll, RecordCounts } from '#io/sent-canvases/record-store.ts';
@@ -90,7 +90,7 @@ export class RunAudit {
   }
 
   /** Records a run that the operator has just added, so that no later canvas gets a Workflow before it. */
-  recordAdded(run: ObjectlessRun): void {
+  recordAdded(run: StoredCanvasRun): void {
     const queue = sentCanvasOf(run)?.queue ?? '';
     if (run.objectless.isOwed === true && !this.owes(queue))
       this.owed = new Map(this.owed).set(queue, [run.metadata.name]);

@@ -4,7 +4,7 @@
 import { stringifyJson, parseJson } from '#core/base/json-text.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { failedChordsOf, type FailedChord } from '#core/sent-canvases/recorded-state.ts';
 import { encodedIdOf, isComplete, isSent, lastClaimAtMs, RESULT_DEADLINE_MS } from '#core/sent-canvases/run-record.ts';
@@ -24,7 +24,7 @@ import { reportSteps, traceSteps } from './report-steps.ts';
  * A change that is applied during the takeover, such as a cancel. The engine then publishes nothing that the change
  * would prevent.
  */
-export type RunChange = (run: ObjectlessRun) => ObjectlessRun;
+export type RunChange = (run: StoredCanvasRun) => StoredCanvasRun;
 
 export const cancel: RunChange = (run) => (isLive(run) ? withSpec(run, { cancel: true }) : run);
 export const promote: RunChange = (run) => withWanted(run, true);
@@ -38,7 +38,7 @@ const RESULT_POLL_MS = 20;
  * attempts must store the digest of the same one.
  */
 interface Pin {
-  readonly spec: ObjectlessRun['spec'];
+  readonly spec: StoredCanvasRun['spec'];
   readonly apart?: string | undefined;
 }
 
@@ -137,10 +137,10 @@ async function forgetUnsent(record: RunRecord, seen: readonly Observation[], { e
 
 /** Writes a live run to the run store, and returns its Workflow with the status from which the engine continues. */
 export async function storeLive(
-  workflow: ObjectlessRun,
+  workflow: StoredCanvasRun,
   state: StoredWithPlan & Pick<Adoption, 'sentTimes'>,
   scope: AuditScope,
-): Promise<ObjectlessRun> {
+): Promise<StoredCanvasRun> {
   const { engine, config } = scope;
   const stored = { ...state.stored, head: { ...state.stored.head, digest: digestOf(workflow) } };
   await engine.adopt(stored, { sentTimes: state.sentTimes ?? [] });
@@ -151,7 +151,7 @@ export async function storeLive(
 }
 
 /** Stores a run as ended. The engine never drives it again: its values may be lost, and it would repeat their tasks. */
-async function storeFinished(workflow: ObjectlessRun, record: RunRecord, state: StoredWithPlan, scope: AuditScope) {
+async function storeFinished(workflow: StoredCanvasRun, record: RunRecord, state: StoredWithPlan, scope: AuditScope) {
   const stored = { ...state.stored, head: { ...state.stored.head, digest: digestOf(workflow) } };
   await scope.engine.adopt(stored, { hasEnded: true });
   const status = finishedStatus(record, state, scope.config.showResults && showsResult(workflow));
@@ -160,7 +160,7 @@ async function storeFinished(workflow: ObjectlessRun, record: RunRecord, state: 
   return lacksResult ? run : { ...run, objectless: { ...run.objectless, toldRev: status.rev } };
 }
 
-export function withStatus(workflow: ObjectlessRun, status: WorkflowStatus, { connection }: AuditScope): ObjectlessRun {
+export function withStatus(workflow: StoredCanvasRun, status: WorkflowStatus, { connection }: AuditScope): StoredCanvasRun {
   const home = { connection: connection.ref.name, runId: connection.resultsRunId };
   const metadata = { ...workflow.metadata, resourceVersion: String((status.rev ?? 0) + 2) };
   return { ...workflow, metadata, status: { ...status, home } };

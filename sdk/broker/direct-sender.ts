@@ -6,7 +6,7 @@ import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import type { Connection } from '#core/connection/connection.ts';
 import { RULE_CACHE_MS, type DirectRoutes, type DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import { DirectPlanner } from '#core/sent-canvases/direct-run.ts';
-import { objectlessUidOf, workflowNameOf } from '#io/sent-canvases/run-names.ts';
+import { canvasRunUidOf, workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { takesCanvases } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { RecordWriter } from '#io/sent-canvases/redis/record-writer.ts';
@@ -41,7 +41,7 @@ export class DirectSender {
     const direct = await this.#direct();
     if (direct === undefined) return false;
     const { planner, records } = direct;
-    const uid = objectlessUidOf(planner.rule.uidTag, randomUUID());
+    const uid = canvasRunUidOf(planner.rule.uidTag, randomUUID());
     const servesHighestFirst = this.#ports.connection.amqp !== undefined;
     const context = { uid, servesHighestFirst, nowMs: Date.now(), newId: randomUUID, origin: 'arpeggio-client' };
     const run = planner.plan(draft, context);

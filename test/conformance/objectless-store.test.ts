@@ -2,14 +2,14 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import {
   rememberedMs,
-  type ObjectlessStore,
-  type ObjectlessWrite,
+  type CanvasRunStore,
+  type CanvasRunWrite,
   type CanvasRunList,
 } from '#io/objectless/objectless-store.ts';
-import { objectlessKey, RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
+import { canvasRunKey, RedisCanvasRunStore } from '#io/objectless/redis/redis-objectless-store.ts';
 import { MemoryChordCounter } from '#io/results/memory/memory-chord-counter.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
@@ -20,11 +20,11 @@ import { redisOfFile } from '../support/redis-of-file.ts';
 import { recordSuite, type RecordPlace } from './record-suite.ts';
 
 const redis = redisOfFile();
-const inRedis = (namespaceUid: string = randomUUID()): ObjectlessStore =>
-  new RedisObjectlessStore({ client: redis.client(), prefix: 'app*:', namespaceUid, connection: 'main' });
+const inRedis = (namespaceUid: string = randomUUID()): CanvasRunStore =>
+  new RedisCanvasRunStore({ client: redis.client(), prefix: 'app*:', namespaceUid, connection: 'main' });
 const roomy = { nowMs: 0, succeeded: 100, failed: 100, bytes: 1e6 };
 
-function runOf(name: string, state?: string): ObjectlessRun {
+function runOf(name: string, state?: string): StoredCanvasRun {
   const metadata = { name, namespace: 'shop', uid: `uid-${name}`, resourceVersion: '', generation: 1 };
   return {
     ...{ apiVersion, kind: 'Workflow', metadata: { ...metadata, creationTimestamp: '2026-01-01T00:00:00Z' } },
@@ -34,20 +34,20 @@ function runOf(name: string, state?: string): ObjectlessRun {
   };
 }
 
-async function write(store: ObjectlessStore, nowMs: number, ...writes: ObjectlessWrite[]) {
+async function write(store: CanvasRunStore, nowMs: number, ...writes: CanvasRunWrite[]) {
   return store.write({ from: (await store.poll()).revision, to: randomUUID(), nowMs, writes });
 }
 
-const add = (name: string): ObjectlessWrite => ({ is: 'Add', run: runOf(name) });
-const ended = (name: string, state: string, expiresAtMs = 1e6): ObjectlessWrite[] => [
+const add = (name: string): CanvasRunWrite => ({ is: 'Add', run: runOf(name) });
+const ended = (name: string, state: string, expiresAtMs = 1e6): CanvasRunWrite[] => [
   add(name),
   { is: 'End', run: runOf(name, state), expiresAtMs },
 ];
-const namesOn = async (store: ObjectlessStore, shelf: CanvasRunList): Promise<string[]> =>
+const namesOn = async (store: CanvasRunStore, shelf: CanvasRunList): Promise<string[]> =>
   (await store.list(shelf, { most: 100 })).map(({ run }) => run.metadata.name);
 
 describe.each([
-  ['in memory', (): ObjectlessStore => new MemoryObjectlessStore()],
+  ['in memory', (): CanvasRunStore => new MemoryObjectlessStore()],
   ['in Redis', () => inRedis()],
 ])('runs without an object %s', (_, open) => {
   test('a run is read as it was changed, and lists leave its canvas out', async () => {
@@ -100,7 +100,7 @@ describe.each([
 
   test('a canvas that is kept apart counts among the bytes until its run goes', async () => {
     const store = open();
-    const withCanvas = (name: string): ObjectlessWrite => ({ is: 'Add', run: runOf(name), apart: 'x'.repeat(5_000) });
+    const withCanvas = (name: string): CanvasRunWrite => ({ is: 'Add', run: runOf(name), apart: 'x'.repeat(5_000) });
     await write(store, 1, withCanvas('a'), { is: 'End', run: runOf('a', 'Succeeded'), expiresAtMs: 1e6 });
     await write(store, 2, withCanvas('b'), { is: 'Remove', name: 'b' }, ...ended('c', 'Succeeded'));
     await store.trim({ ...roomy, bytes: 4_000 });
@@ -163,9 +163,9 @@ function recordsInMemory(): RecordPlace {
 function recordsInRedis(): RecordPlace {
   const [client, prefix] = [redis.client(), `${randomUUID()}*:`];
   const place = { client, prefix, namespaceUid: 'shop', connection: 'main' };
-  const writer = new RecordWriter({ client, prefix, indexPrefix: objectlessKey(place, '') }, 'canvases');
+  const writer = new RecordWriter({ client, prefix, indexPrefix: canvasRunKey(place, '') }, 'canvases');
   return {
-    store: new RedisObjectlessStore(place),
+    store: new RedisCanvasRunStore(place),
     chords: new RedisChordCounter(client, prefix),
     claims: new RedisStepClaims(client, prefix),
     addAsClient: (record) => writer.add(record),

@@ -3,16 +3,16 @@ import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { run48Of } from '#core/base/task-id.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { encodedIdOf } from '#core/sent-canvases/run-record.ts';
 import type { StepOutcome } from '#core/sent-canvases/step-claim.ts';
-import type { ObjectlessStore, ObjectlessWrite } from '#io/objectless/objectless-store.ts';
+import type { CanvasRunStore, CanvasRunWrite } from '#io/objectless/objectless-store.ts';
 import type { MemoryChordCounter } from '#io/results/memory/memory-chord-counter.ts';
 import { HEADS_BATCH_SIZE } from '#io/sent-canvases/record-store.ts';
 import type { AddVerdict, NewRecord, PollRequest, StepClaims, StoredRule } from '#io/sent-canvases/record-store.ts';
 
 export interface RecordPlace {
-  readonly store: ObjectlessStore;
+  readonly store: CanvasRunStore;
   readonly claims: StepClaims;
   readonly chords: Pick<MemoryChordCounter, 'report'>;
   /** As a client that follows the rule of the TaskQueue `canvases`. */
@@ -37,7 +37,7 @@ function recordOf(name: string, more: Partial<NewRecord> = {}, uid = uidOf(name)
   return { name, meta: { uid, id: `id-${name}`, taskQueue: 'canvases', steps }, message: 'two\nlines', ...more };
 }
 
-function runOf(name: string, uid = uidOf(name)): ObjectlessRun {
+function runOf(name: string, uid = uidOf(name)): StoredCanvasRun {
   const metadata = { name, namespace: 'shop', uid, resourceVersion: '', generation: 1, creationTimestamp: '' };
   return { apiVersion, kind: 'Workflow', metadata, spec: {}, objectless: { connection: 'main', notes: [] } };
 }
@@ -57,7 +57,7 @@ export function recordSuite(open: () => RecordPlace): void {
       polled: async (more?: Partial<PollRequest>) => (await poll(more)).records.map(({ name }) => name).sort(),
       claim: (name: string, step: number, outcome: StepOutcome = 'Succeeded', isChordMember = false) =>
         claims.claim({ uid: uidOf(name), stepId: encodedIdOf(uidOf(name), step), outcome, isChordMember }),
-      write: async (...writes: ObjectlessWrite[]) =>
+      write: async (...writes: CanvasRunWrite[]) =>
         store.write({ from: (await store.poll()).revision, to: randomUUID(), nowMs: Date.now(), writes }),
       finish: (name: string, { maxFinished = 10, surplusIds = [] as string[] } = {}) =>
         records.finish([{ name, ttlMs: 3_600_000, surplusIds }], maxFinished),

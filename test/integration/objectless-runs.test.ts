@@ -2,7 +2,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import { controlExchange, encodeControlRequest, revokeRequest } from '#core/celery/control-message.ts';
-import { objectlessAnnotation } from '#core/resources/objectless-run.ts';
+import { promotedRunAnnotation } from '#core/resources/objectless-run.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
@@ -200,7 +200,7 @@ test('the next leader completes a hand-over, and no other Workflow gets the run'
   const wanted = { ...run, objectless: { ...run.objectless, isWanted: true } };
   const from = (await site.stored.poll()).revision;
   await site.stored.write({ from, to: 'crashed', nowMs: Date.now(), writes: [{ is: 'Change', run: wanted }] });
-  const annotations = { ...run.metadata.annotations, [objectlessAnnotation]: `arpeggio/${run.metadata.uid}` };
+  const annotations = { ...run.metadata.annotations, [promotedRunAnnotation]: `arpeggio/${run.metadata.uid}` };
   const object = {
     apiVersion: run.apiVersion,
     kind: run.kind,

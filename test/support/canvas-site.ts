@@ -8,7 +8,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import { slotBytes, slotStateAt, type SlotState } from '#core/workflow/state/slots.ts';
 import { redisHistoryStore } from '#io/history/redis/redis-history.ts';
-import { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
+import { RedisCanvasRunStore } from '#io/objectless/redis/redis-objectless-store.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { readSlots } from '#io/runs/redis/read-slots.ts';
 import { AllRuns } from '#operator/data-api/contents/all-runs.ts';
@@ -43,7 +43,7 @@ interface Sending {
 export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, namespace: string, client: Redis) {
   const { metadata } = (await api.expect('GET', `/api/v1/namespaces/${namespace}`)) as Workflow;
   const place = { client, prefix: '', namespaceUid: metadata.uid };
-  const stored = new RedisObjectlessStore({ ...place, connection: 'arpeggio' });
+  const stored = new RedisCanvasRunStore({ ...place, connection: 'arpeggio' });
   const results = new RedisResultStore({ ...place, openSubscriber: () => client });
   const reading = { ref: { namespace, name: 'arpeggio' }, queues: [], servesHighestFirst: false };
   const store = new AllRuns({ ...reading, store: stored, results });

@@ -1,8 +1,8 @@
-import type { ObjectlessOptions } from '#operator/objectless/objectless-options.ts';
-import { ObjectlessRuns } from '#operator/objectless/objectless-runs.ts';
+import type { CanvasRunOptions } from '#operator/objectless/objectless-options.ts';
+import { CanvasRunRegistry } from '#operator/objectless/objectless-runs.ts';
 
 /** The runs without an object of an operator that has no connection. `workflows` is its copy of the Workflows. */
-export function noObjectlessRuns(workflows: object = { subscribe: () => undefined }): ObjectlessRuns {
+export function noObjectlessRuns(workflows: object = { subscribe: () => undefined }): CanvasRunRegistry {
   const silent = { subscribe: () => undefined };
   const options = {
     connections: silent,
@@ -10,5 +10,5 @@ export function noObjectlessRuns(workflows: object = { subscribe: () => undefine
     engines: { onOpen: () => undefined },
     config: {},
   };
-  return new ObjectlessRuns(options as unknown as ObjectlessOptions);
+  return new CanvasRunRegistry(options as unknown as CanvasRunOptions);
 }

@@ -3,7 +3,7 @@
 // make the writes.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import * as lua from '../../brokers/lua-scripts.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
@@ -15,17 +15,17 @@ import {
   owedAtOnce,
   rememberedMs,
   rememberedNames,
-  type ObjectlessChange,
-  type ObjectlessStore,
-  type ObjectlessWrite,
+  type CanvasRunTransaction,
+  type CanvasRunStore,
+  type CanvasRunWrite,
   type CanvasRunList,
   type CanvasRunRetention,
   type ListedCanvasRun,
 } from '../objectless-store.ts';
 import {
-  objectlessRequests,
+  canvasRunRequests,
   oldestFirst,
-  type ObjectlessRequest,
+  type CanvasRunRequest,
   type RunListCursor,
   type RunListQuery,
 } from '../run-queries.ts';
@@ -77,7 +77,7 @@ export interface CanvasRunStoreLocation {
   readonly rules?: RuleLocation;
 }
 
-export function objectlessKey(
+export function canvasRunKey(
   { prefix, namespaceUid, connection }: CanvasRunStoreLocation,
   name: KeyName | 'driven' | 'records' | '',
 ): string {
@@ -86,11 +86,11 @@ export function objectlessKey(
 
 /** Stops deduplicating the runs that were added before this time, unless they are still stored. */
 export async function forgetRunNames(location: CanvasRunStoreLocation, beforeMs: number): Promise<void> {
-  await answered(location.client.zremrangebyscore(objectlessKey(location, 'taken'), '-inf', `(${beforeMs}`));
+  await answered(location.client.zremrangebyscore(canvasRunKey(location, 'taken'), '-inf', `(${beforeMs}`));
 }
 
 /** Stores CanvasRuns in the results Redis. */
-export class RedisObjectlessStore implements ObjectlessStore {
+export class RedisCanvasRunStore implements CanvasRunStore {
   readonly namespaceUid: string;
   readonly records: RedisRecordStore;
   readonly released: ReleasedSmallStore = {
@@ -99,7 +99,7 @@ export class RedisObjectlessStore implements ObjectlessStore {
     clearSmallLedger: () => this.#clearSmallLedger(),
   };
   readonly #client: Redis;
-  readonly #key: (name: Parameters<typeof objectlessKey>[1]) => string;
+  readonly #key: (name: Parameters<typeof canvasRunKey>[1]) => string;
   readonly #keys: readonly string[];
   readonly #runKeys: RunKeys;
   readonly #prefix: string;
@@ -108,11 +108,11 @@ export class RedisObjectlessStore implements ObjectlessStore {
     const { client, prefix, namespaceUid, rules } = location;
     this.namespaceUid = namespaceUid;
     this.#client = client;
-    this.#key = (name) => objectlessKey(location, name);
+    this.#key = (name) => canvasRunKey(location, name);
     this.#keys = keyNames.map((name) => this.#key(name));
     this.#runKeys = new RunKeys(prefix);
     this.#prefix = prefix;
-    this.records = new RedisRecordStore({ client, prefix, indexPrefix: objectlessKey(location, '') }, rules);
+    this.records = new RedisRecordStore({ client, prefix, indexPrefix: canvasRunKey(location, '') }, rules);
   }
 
   async list(list: CanvasRunList, asked: RunListQuery): Promise<readonly ListedCanvasRun[]> {
@@ -139,7 +139,7 @@ export class RedisObjectlessStore implements ObjectlessStore {
     return { Live: live + small, Succeeded, Failed };
   }
 
-  async read(name: string): Promise<ObjectlessRun | undefined> {
+  async read(name: string): Promise<StoredCanvasRun | undefined> {
     const [record] = await this.#readSome([name]);
     return record && runIn(record);
   }
@@ -148,33 +148,33 @@ export class RedisObjectlessStore implements ObjectlessStore {
     return (await answered(this.#client.hget(this.#key('apart'), uid))) ?? undefined;
   }
 
-  async ask(name: string, request: ObjectlessRequest): Promise<boolean> {
+  async ask(name: string, request: CanvasRunRequest): Promise<boolean> {
     return (await this.#run(scripts.ask, [name, request])) === 1;
   }
 
-  async load(): ReturnType<ObjectlessStore['load']> {
+  async load(): ReturnType<CanvasRunStore['load']> {
     const revision = await this.#revision();
     const names = await answered(this.#client.zrange(this.#key('Live'), 0, '-1'));
-    const runs: (ObjectlessRun | undefined)[] = [];
+    const runs: (StoredCanvasRun | undefined)[] = [];
     while (runs.length < names.length)
       runs.push(...(await this.#readSome(names.slice(runs.length))).map(({ head, spec }) => parseRun(head, spec)));
     return { revision, runs: runs.filter((run) => run !== undefined) };
   }
 
-  async write({ from, to, nowMs, writes }: ObjectlessChange): ReturnType<ObjectlessStore['write']> {
+  async write({ from, to, nowMs, writes }: CanvasRunTransaction): ReturnType<CanvasRunStore['write']> {
     const args = [from, to, nowMs, rememberedNames, nowMs - rememberedMs, this.#prefix, ...writes.flatMap(argumentsOf)];
     const reply = await this.#run(scripts.write, args);
     return reply === 'Outdated' ? reply : { refused: reply as number[] };
   }
 
-  async poll(): ReturnType<ObjectlessStore['poll']> {
+  async poll(): ReturnType<CanvasRunStore['poll']> {
     const open = answered(this.#client.zrange(this.#key('asked'), 0, String(askedAtOnce - 1)));
     const unpaid = answered(this.#client.zrange(this.#key('owed'), 0, String(owedAtOnce - 1)));
     const exists = async (key: string): Promise<boolean> => (await answered(this.#client.exists(key))) > 0;
     const others = [this.#revision(), exists(this.#key('records')), exists(this.#key('small'))] as const;
     const [texts, owed, revision, hasRecords, hasReleased] = await Promise.all([open, unpaid, ...others]);
     const asked = texts.flatMap((text) => {
-      const request = objectlessRequests.find((each) => text.startsWith(`${each} `));
+      const request = canvasRunRequests.find((each) => text.startsWith(`${each} `));
       return request === undefined ? [] : [{ request, name: text.slice(request.length + 1) }];
     });
     return { revision, hasRecords, hasReleased, asked, owed };
@@ -225,12 +225,12 @@ export class RedisObjectlessStore implements ObjectlessStore {
   async #listed(
     names: readonly string[],
     { smallWith = '' }: RunListQuery,
-  ): Promise<readonly (ObjectlessRun | undefined)[]> {
+  ): Promise<readonly (StoredCanvasRun | undefined)[]> {
     const heads = await answered(this.#client.hmget(this.#key('heads'), ...names));
     const small = names.filter(
       (_, at) => heads[at]?.startsWith(smallMark) && heads[at].toLowerCase().includes(smallWith),
     );
-    const read = new Map<string, ObjectlessRun | undefined>();
+    const read = new Map<string, StoredCanvasRun | undefined>();
     while (read.size < small.length)
       for (const record of await this.#readSome(small.slice(read.size))) read.set(record.name, runIn(record));
     return names.map((name, at) => {
@@ -258,13 +258,13 @@ function smallIn(texts: SmallRecord): SmallRecord | undefined {
   return texts.head.startsWith(smallMark) ? { ...texts, head: texts.head.slice(smallMark.length) } : undefined;
 }
 
-function runIn(texts: SmallRecord): ObjectlessRun | undefined {
+function runIn(texts: SmallRecord): StoredCanvasRun | undefined {
   const small = smallIn(texts);
   return small === undefined ? parseRun(texts.head, texts.spec) : shownSmallRun(small, Date.now());
 }
 
 /** The six values of a write, as `write.lua` reads them. */
-function argumentsOf(write: ObjectlessWrite): readonly ScriptArgument[] {
+function argumentsOf(write: CanvasRunWrite): readonly ScriptArgument[] {
   if (write.is === 'Remove') return [write.is, write.name, '', '', '', ''];
   if (write.is === 'Answer') return [write.is, `${write.request} ${write.name}`, '', '', '', ''];
   const { run } = write;

@@ -2,7 +2,7 @@
 // the start of a run's UID that its task ids contain.
 import { run48Of } from '#core/base/task-id.ts';
 import { answered } from '../../brokers/redis/answered.ts';
-import { objectlessKey, RedisObjectlessStore, type CanvasRunStoreLocation } from './redis-objectless-store.ts';
+import { canvasRunKey, RedisCanvasRunStore, type CanvasRunStoreLocation } from './redis-objectless-store.ts';
 
 const scannedAtOnce = 2_000;
 
@@ -18,7 +18,7 @@ export class RunNames {
   async live(most: number): Promise<{ readonly names: readonly string[]; readonly others: number }> {
     const { client } = this.#location;
     const newest = async (order: 'Live' | 'small' | 'driven', count: number) => {
-      const key = objectlessKey(this.#location, order);
+      const key = canvasRunKey(this.#location, order);
       const [names, all] = await answered(Promise.all([client.zrevrange(key, 0, count - 1), client.zcard(key)]));
       return { names, others: Math.max(0, all - count) };
     };
@@ -32,9 +32,9 @@ export class RunNames {
    * write for the sake of a rare lookup, so this scans all UIDs until it has found them.
    */
   async of(run48s: ReadonlySet<string>): Promise<ReadonlyMap<string, string>> {
-    const [{ client }, key] = [this.#location, objectlessKey(this.#location, 'uids')];
+    const [{ client }, key] = [this.#location, canvasRunKey(this.#location, 'uids')];
     const found = new Map<string, string>();
-    for (const record of await new RedisObjectlessStore(this.#location).records.read([...run48s]))
+    for (const record of await new RedisCanvasRunStore(this.#location).records.read([...run48s]))
       if (record !== undefined) found.set(run48Of(record.uid), record.name);
     for (let cursor = '0'; found.size < run48s.size;) {
       const [next, texts] = await answered(client.hscan(key, cursor, 'COUNT', scannedAtOnce));

@@ -6,7 +6,7 @@ import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { addRecordsLua, removeRecordsLua, requestOfRecordLua } from '../../brokers/lua-scripts.ts';
 import { answered } from '../../brokers/redis/answered.ts';
-import type { ObjectlessRequest } from '../../objectless/run-queries.ts';
+import type { CanvasRunRequest } from '../../objectless/run-queries.ts';
 import { ADMISSION_SHARE, withReserve } from '../../redis/full-redis.ts';
 import { JoinedCalls } from '../../redis/joined-calls.ts';
 import { redisScript } from '../../redis/redis-script.ts';
@@ -69,7 +69,7 @@ export class RecordWriter {
     return verdict;
   }
 
-  async request(name: string, request: ObjectlessRequest): Promise<boolean> {
+  async request(name: string, request: CanvasRunRequest): Promise<boolean> {
     const { client, prefix, indexPrefix } = this.#location;
     return (await answered(requestOfRecord.run(client, [], [prefix, indexPrefix, name, request]))) === 1;
   }

@@ -7,7 +7,7 @@ import { BrokerKeys } from '../../brokers/broker-keys.ts';
 import * as lua from '../../brokers/lua-scripts.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import { rememberedNames } from '../../objectless/objectless-store.ts';
-import type { ObjectlessRequest, RunListCursor, RunListQuery } from '../../objectless/run-queries.ts';
+import type { CanvasRunRequest, RunListCursor, RunListQuery } from '../../objectless/run-queries.ts';
 import { readMarks } from '../../objectless/redis/read-marks.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
 import { afterlifeSeconds } from '../../runs/run-keys.ts';
@@ -82,7 +82,7 @@ export class RedisRecordStore implements RecordStore {
     return this.#writer.remove(name);
   }
 
-  request(name: string, request: ObjectlessRequest): Promise<boolean> {
+  request(name: string, request: CanvasRunRequest): Promise<boolean> {
     return this.#writer.request(name, request);
   }
 

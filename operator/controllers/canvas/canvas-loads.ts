@@ -1,6 +1,6 @@
 // Counts the live runs of each canvas queue, both Workflows and CanvasRuns, so that intake can apply the queue's
 // limits. The cost of counting one run does not grow with the number of others.
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -19,7 +19,7 @@ export class CanvasLoads {
   readonly #deps: ControllerDeps;
   /** Cached counts of Workflow objects, by the key of the TaskQueue. They are recounted after one of them changes. */
   readonly #ofObjects = new Map<string, Promise<Load>>();
-  readonly #ofObjectless = new Map<string, Load>();
+  readonly #canvasRunCounts = new Map<string, Load>();
   readonly #deleting = new Map<string, 'Once' | 'Again'>();
 
   constructor(deps: ControllerDeps) {
@@ -36,7 +36,7 @@ export class CanvasLoads {
       this.recount(key);
       throw error;
     });
-    const objectless = { ...(this.#ofObjectless.get(key) ?? noLoad()) };
+    const objectless = { ...(this.#canvasRunCounts.get(key) ?? noLoad()) };
     return { objects, objectless, owesRecords: this.#deps.objectless.owesRecords(queue) };
   }
 
@@ -46,14 +46,14 @@ export class CanvasLoads {
   }
 
   /** Updates the counts for a change of a CanvasRun. */
-  onCanvasRunChange({ object, previous }: Change<ObjectlessRun>): void {
+  onCanvasRunChange({ object, previous }: Change<StoredCanvasRun>): void {
     if (previous !== undefined) this.#count(previous, -1);
     if (object !== undefined) this.#count(object, 1);
   }
 
-  #count(run: ObjectlessRun, sign: number): void {
+  #count(run: StoredCanvasRun, sign: number): void {
     const key = queueKeyOf(run) ?? '';
-    const load = this.#ofObjectless.get(key) ?? noLoad();
+    const load = this.#canvasRunCounts.get(key) ?? noLoad();
     load.running += isRunning(run) ? sign : 0;
     load.live += sign;
     load.unadmitted += isUnadmitted(run) ? sign : 0;
@@ -61,8 +61,8 @@ export class CanvasLoads {
     if (waitsAs !== undefined) load[waitsAs] += sign;
     load.bytes += largeBytesOf(run) > 0 ? 0 : sign * (run.objectless.bytes ?? 0);
     load.largeBytes += sign * largeBytesOf(run);
-    if (load.live === 0) this.#ofObjectless.delete(key);
-    else this.#ofObjectless.set(key, load);
+    if (load.live === 0) this.#canvasRunCounts.delete(key);
+    else this.#canvasRunCounts.set(key, load);
   }
 
   async #countObjects(queue: TaskQueue): Promise<Load> {
@@ -100,7 +100,7 @@ export function queueKeyOf(workflow: Workflow | undefined): string | undefined {
   return canvas && `${workflow.metadata.namespace}/${canvas.queue}`;
 }
 
-function waitingFor({ objectless }: ObjectlessRun): 'wanted' | 'owed' | undefined {
+function waitingFor({ objectless }: StoredCanvasRun): 'wanted' | 'owed' | undefined {
   if (objectless.isWanted === true) return 'wanted';
   return objectless.isOwed === true ? 'owed' : undefined;
 }

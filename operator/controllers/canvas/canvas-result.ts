@@ -5,7 +5,7 @@ import { withEndNumber } from '#core/celery/end-number.ts';
 import { secondsToKeepOwn } from '#core/celery/result-expiry.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
 import { endText, progressText } from '#core/from-celery/canvas-state.ts';
-import { isObjectless } from '#core/resources/objectless-run.ts';
+import { isStoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { restoredState } from '#core/resources/restored-workflow.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -90,7 +90,7 @@ export class CanvasResultController implements Controller {
     const ports = this.#portsOf(workflow, canvas);
     if (ports === undefined) return undefined;
     await this.#cancelIfRevoked(workflow, canvas);
-    if (isNewObjectless(workflow)) return undefined;
+    if (isNewCanvasRun(workflow)) return undefined;
     const text = this.#isSilent(key, workflow) ? undefined : await this.#textOf(workflow, canvas, ports);
     const again = text === undefined ? undefined : await this.#storeResult(workflow, { id: canvas.taskId, text }, ports);
     if (again === undefined && !isLive(workflow)) await this.#deps.objectless.settle(workflow);
@@ -102,7 +102,7 @@ export class CanvasResultController implements Controller {
    * the client may have called `forget()`.
    */
   #isSilent(key: string, workflow: Workflow): boolean {
-    const toldRev = isObjectless(workflow) ? workflow.objectless.toldRev : undefined;
+    const toldRev = isStoredCanvasRun(workflow) ? workflow.objectless.toldRev : undefined;
     if (toldRev !== undefined) this.#storedRevs.set(key, toldRev);
     const wasStored = !isLive(workflow) && (this.#storedRevs.get(key) ?? -1) === workflow.status?.rev;
     return isUnread(workflow) || (wasStored && !this.#doubtfulUntilMs.has(key));
@@ -130,7 +130,7 @@ export class CanvasResultController implements Controller {
   #portsOf(workflow: Workflow, { queue }: SentCanvas): CanvasPorts | undefined {
     const { reflectors, ports } = this.#deps;
     const { namespace } = workflow.metadata;
-    const name = isObjectless(workflow)
+    const name = isStoredCanvasRun(workflow)
       ? workflow.objectless.connection
       : (reflectors.taskQueues.get(`${namespace}/${queue}`)?.spec.connection ?? workflow.status?.home?.connection);
     return name === undefined ? undefined : ports.get({ namespace, name });
@@ -139,7 +139,7 @@ export class CanvasResultController implements Controller {
   async #cancelIfRevoked(workflow: Workflow, { taskId }: SentCanvas): Promise<void> {
     const { client, revoked, objectless } = this.#deps;
     if (!revoked.has(taskId) || !isLive(workflow) || settingsOf(workflow).cancel) return;
-    if (isObjectless(workflow)) await objectless.patchSpec(workflow, { cancel: true });
+    if (isStoredCanvasRun(workflow)) await objectless.patchSpec(workflow, { cancel: true });
     else await patchSpec(client, resources.workflows, workflow, { cancel: true });
   }
 
@@ -213,8 +213,8 @@ function firstEndToKeep(workflow: Workflow, isDoubtful: boolean): number | undef
 }
 
 /** A new CanvasRun gets its first status shortly. Counting its tasks before that would plan it twice. */
-function isNewObjectless(workflow: Workflow): boolean {
-  return isObjectless(workflow) && workflow.status === undefined;
+function isNewCanvasRun(workflow: Workflow): boolean {
+  return isStoredCanvasRun(workflow) && workflow.status === undefined;
 }
 
 /**

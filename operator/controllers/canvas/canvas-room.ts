@@ -74,7 +74,7 @@ function engineCapacityOf({ objects, objectless }: Loads, times: number): Pick<C
   const engineRuns = times * limits.runningCanvases - objects.live - objectless.live;
   if (engineRuns <= 0) return { engineRuns: 0, bound: 'TooManyRuns' };
   const isHeavy =
-    objectless.bytes >= times * limits.liveObjectlessBytes ||
+    objectless.bytes >= times * limits.liveCanvasRunBytes ||
     objects.largeBytes + objectless.largeBytes >= times * limits.liveLargeCanvasBytes;
   return isHeavy ? { engineRuns: 0, bound: 'TooManyBytes' } : { engineRuns, bound: undefined };
 }

@@ -1,6 +1,6 @@
 // Admission control for Workflows. It estimates the memory that each run needs in the operator, and makes new runs wait
 // with the reason `OperatorFull` while the memory budget is used up. A run that has started is never stopped.
-import { isObjectless } from '#core/resources/objectless-run.ts';
+import { isStoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { RunAdmission, runMemoryBudgetOf, type Claim } from '#core/workflow/admission/run-admission.ts';
@@ -119,7 +119,7 @@ export class WorkflowAdmission {
 
   #count(key: string, workflow: Workflow, planned: Planned | undefined): Claim | undefined {
     const { copyBytes, runBytes } = weightOf(workflow, planned?.outline, largeBytesOf(workflow));
-    const weighed = { uid: runUidOf(workflow), isObject: !isObjectless(workflow), copyBytes, planned };
+    const weighed = { uid: runUidOf(workflow), isObject: !isStoredCanvasRun(workflow), copyBytes, planned };
     this.#weighed.set(key, weighed);
     this.#countCopy(weighed, 1);
     if (!isLive(workflow) || workflow.metadata.deletionTimestamp !== undefined) {

@@ -1,7 +1,7 @@
 // Records Kubernetes Events for Workflows by comparing the old status with the new one. There is never an Event for
 // each task, and none for a plain success.
 import { causeIn, deathTypes } from '#core/deaths/death-cause.ts';
-import { isObjectless } from '#core/resources/objectless-run.ts';
+import { isStoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { remakerOf } from '#core/resources/gitops-owner.ts';
 import type { WorkflowEventReason, WorkflowReason } from '#core/resources/reasons.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -155,7 +155,7 @@ export class WorkflowEvents {
   }
 
   #record(regarding: Workflow, telling: Telling): void {
-    if (isObjectless(regarding)) return;
+    if (isStoredCanvasRun(regarding)) return;
     this.#recorder.recordEvent({ resource: resources.workflows, regarding, action: 'Run', ...telling });
   }
 }

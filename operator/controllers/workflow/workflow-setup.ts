@@ -51,7 +51,7 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
         ...onSpecChange(deps, routes, reroute),
         onConnectionChange(deps, enqueueOn),
         ...onUnserved(deps, enqueueLive),
-        ...onObjectless(deps, changed, enqueueOn),
+        ...onCanvasRunChange(deps, changed, enqueueOn),
         deps.objectless.onLoaded(({ namespace }) => forgotten.searchSoon(namespace)),
         onNewTemplate(deps, enqueue),
         onListed(reflectors, enqueue),
@@ -111,7 +111,7 @@ function onWorkflowChange(
   });
 }
 
-function onObjectless(
+function onCanvasRunChange(
   { objectless }: ControllerDeps,
   changed: (key: string) => void,
   loaded: (ref: ConnectionRef) => void,

@@ -1,6 +1,6 @@
 // Writes the status of Workflows to the API server, and that of CanvasRuns to Redis. It throttles the writes, and never
 // overwrites a newer status than the one that a write was computed from.
-import { isObjectless } from '#core/resources/objectless-run.ts';
+import { isStoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
@@ -129,7 +129,7 @@ export class WorkflowStatusWriter {
 
   /** The additional delay for a CanvasRun, which grows with the number of live CanvasRuns. */
   canvasRunDelayMs(workflow: Workflow): number {
-    if (!isObjectless(workflow)) return 0;
+    if (!isStoredCanvasRun(workflow)) return 0;
     const { objectless, nowMs } = this.#deps;
     const { uid } = workflow.metadata;
     const intervalMs = Math.min(canvasRunThrottle.mostMs, objectless.size * canvasRunThrottle.msPerRun);
@@ -173,7 +173,7 @@ export class WorkflowStatusWriter {
 
   async #store(workflow: Workflow, patch: object): Promise<void> {
     const { client, reflectors, objectless } = this.#deps;
-    if (isObjectless(workflow)) await objectless.patchStatus(workflow, patch);
+    if (isStoredCanvasRun(workflow)) await objectless.patchStatus(workflow, patch);
     else reflectors.workflows.adopt(await this.#patch(client, workflow, patch));
   }
 

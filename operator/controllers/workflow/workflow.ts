@@ -2,7 +2,7 @@
 // engine of its home connection, passes on spec changes such as `cancel`, writes status, and cleans up when the run has
 // ended. The engine sends the tasks.
 import { defined } from '#core/base/defined.ts';
-import { isObjectless } from '#core/resources/objectless-run.ts';
+import { isStoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
@@ -92,7 +92,7 @@ export class WorkflowController implements Controller {
     await this.#deps.writer.observe(workflow);
     await this.#begun.end(runUidOf(workflow));
     this.#deps.admission.release(key);
-    return isObjectless(workflow) ? undefined : expireIfDue(workflow, this.#deps);
+    return isStoredCanvasRun(workflow) ? undefined : expireIfDue(workflow, this.#deps);
   }
 
   async #begin(key: string, workflow: Workflow): Promise<Requeue | undefined> {

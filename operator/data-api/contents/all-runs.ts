@@ -1,17 +1,17 @@
 // Reads the CanvasRuns of one connection for the data API, from two stores: the records of worker-driven runs, whose
 // status is derived on request, and the runs that the engine drives. A run only ever moves from the records to the
 // engine's store, so the records are always read first.
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { withSchedule } from '#core/sent-canvases/recorded-state.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
 import { statusOfStored } from '#core/sent-canvases/stored-status.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
-import type { ObjectlessReader } from '#io/objectless/objectless-store.ts';
-import { oldestFirst, type ObjectlessRequest } from '#io/objectless/run-queries.ts';
+import type { CanvasRunReader } from '#io/objectless/objectless-store.ts';
+import { oldestFirst, type CanvasRunRequest } from '#io/objectless/run-queries.ts';
 import type { CanvasRunList, ListedCanvasRun } from '#io/objectless/objectless-store.ts';
 import type { RunListCursor, RunListQuery } from '#io/objectless/run-queries.ts';
 import { abridged } from '#io/objectless/objectless-text.ts';
-import type { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
+import type { RedisCanvasRunStore } from '#io/objectless/redis/redis-objectless-store.ts';
 import { parseSmallState } from '#io/objectless/released-small-runs.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import { showsResult } from '../../controllers/workflow/workflow-settings.ts';
@@ -19,12 +19,12 @@ import { finishedStatus, observeSteps, SHOWN_BYTES, stateOfRecord } from '../../
 import { translateRecord, type ReadingContext } from '../../sent-canvases/recorded-run.ts';
 
 export interface RunSources extends ReadingContext {
-  readonly store: RedisObjectlessStore;
+  readonly store: RedisCanvasRunStore;
   readonly results: Pick<ResultStore, 'read' | 'glance'>;
 }
 
 /** One instance serves one request. */
-export class AllRuns implements ObjectlessReader {
+export class AllRuns implements CanvasRunReader {
   readonly #sources: RunSources;
   #showsResults: Promise<boolean> | undefined;
 
@@ -37,7 +37,7 @@ export class AllRuns implements ObjectlessReader {
     const { most, skipsSmall = false, smallWith = '' } = asked;
     const marks = listName === 'Failed' || (listName === 'Live' && skipsSmall) ? [] : await store.records.list(listName, asked);
     const stored = await store.list(listName, asked);
-    const all = new Map<string, RunListCursor & { readonly run?: ObjectlessRun }>(marks.map((mark) => [mark.name, mark]));
+    const all = new Map<string, RunListCursor & { readonly run?: StoredCanvasRun }>(marks.map((mark) => [mark.name, mark]));
     for (const { atMs, run } of stored) all.set(run.metadata.name, { name: run.metadata.name, atMs, run });
     const page = [...all.values()].sort((one, other) => oldestFirst(other, one)).slice(0, most);
     const names = page.flatMap(({ name, run }) => (run === undefined ? name : []));
@@ -57,7 +57,7 @@ export class AllRuns implements ObjectlessReader {
     return { ...counts, Live: counts.Live + Live, Succeeded: counts.Succeeded + Succeeded };
   }
 
-  async read(name: string): Promise<ObjectlessRun | undefined> {
+  async read(name: string): Promise<StoredCanvasRun | undefined> {
     const { store } = this.#sources;
     const [record] = await store.records.read([name], 'WithMessage');
     return (record && (await this.#show(record))?.run) ?? store.read(name);
@@ -67,7 +67,7 @@ export class AllRuns implements ObjectlessReader {
    * Returns the state of a run that is not in the engine's run store. Undefined if the engine has taken the run over
    * since.
    */
-  async readState({ metadata: { name, uid } }: ObjectlessRun): Promise<StoredRun | undefined> {
+  async readState({ metadata: { name, uid } }: StoredCanvasRun): Promise<StoredRun | undefined> {
     const { store } = this.#sources;
     const [record] = await store.records.read([name], 'WithMessage');
     if (record !== undefined) return record.uid === uid ? (await this.#show(record))?.stored : undefined;
@@ -79,12 +79,12 @@ export class AllRuns implements ObjectlessReader {
     return this.#sources.store.apart(uid);
   }
 
-  async ask(name: string, request: ObjectlessRequest): Promise<boolean> {
+  async ask(name: string, request: CanvasRunRequest): Promise<boolean> {
     const { store } = this.#sources;
     return (await store.records.request(name, request)) || store.ask(name, request);
   }
 
-  async #show(record: RunRecord): Promise<{ readonly run: ObjectlessRun; readonly stored: StoredRun } | undefined> {
+  async #show(record: RunRecord): Promise<{ readonly run: StoredCanvasRun; readonly stored: StoredRun } | undefined> {
     const { ref, results, store } = this.#sources;
     const translated = translateRecord(record, this.#sources);
     if (translated === undefined) return undefined;
@@ -97,7 +97,7 @@ export class AllRuns implements ObjectlessReader {
       record.owner === 'Finished'
         ? finishedStatus(record, state, showResult)
         : statusOfStored(state, { nowMs, showResult });
-    const run: ObjectlessRun = {
+    const run: StoredCanvasRun = {
       ...workflow,
       metadata: {
         ...workflow.metadata,

@@ -15,10 +15,10 @@ import {
   type CanvasRun,
 } from '#core/queue-contents/show-canvas-run.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { canvasRunSchema } from '#core/resources/queue-contents/canvas-run.ts';
 import { withHoldOfQueues } from '#core/why/small-hold.ts';
-import { objectlessWithCosts } from '#io/cost/with-costs.ts';
+import { canvasRunsWithCosts } from '#io/cost/with-costs.ts';
 import type { RunListQuery } from '#io/objectless/run-queries.ts';
 import { abridged } from '#io/objectless/objectless-text.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
@@ -112,7 +112,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     for (const place of await this.#gateway.locations(namespace, warnings)) {
       try {
         const found = await place.store.read(name);
-        const runs = await objectlessWithCosts(place.costs, found === undefined ? [] : [abridged(found)]);
+        const runs = await canvasRunsWithCosts(place.costs, found === undefined ? [] : [abridged(found)]);
         items.push(...runs.flatMap((run) => shownIn(place, run) ?? []));
       } catch (error) {
         warnings.push(whyUnread(place, error));
@@ -126,7 +126,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     const named = name.startsWith('canvas-') ? await this.#gateway.find({ namespace, name }) : undefined;
     const found = named ?? (await this.#gateway.find({ namespace, name: workflowNameOf(name) }));
     if (found === undefined) return undefined;
-    const [run = found.run] = await objectlessWithCosts(found.costs, [found.run]);
+    const [run = found.run] = await canvasRunsWithCosts(found.costs, [found.run]);
     return { store: found.store, shown: shownIn(found, run) };
   }
 }
@@ -175,7 +175,7 @@ async function* runsOf(
   for (let after = from; ;) {
     const page = await place.store.list(shelf, { ...asked, after });
     if (page.length === 0) return;
-    const costed = await objectlessWithCosts(
+    const costed = await canvasRunsWithCosts(
       place.costs,
       page.map(({ run }) => run),
     );
@@ -188,7 +188,7 @@ async function* runsOf(
 }
 
 /** Returns undefined for malformed data. A list across all namespaces must not fail because of the Redis of one. */
-function shownIn({ namespace, queues }: CanvasRunLocation, run: ObjectlessRun): CanvasRun | undefined {
+function shownIn({ namespace, queues }: CanvasRunLocation, run: StoredCanvasRun): CanvasRun | undefined {
   const sent = sentCanvasOf(run);
   const isSound = Array.isArray(run.status?.conditions ?? []);
   if (sent === undefined || !isSound) return undefined;

@@ -35,10 +35,10 @@ export class ListedWorkflows {
   readonly #client: KubeClient;
   readonly #known = new Map<string, { readonly atMs: number; readonly listed: Promise<Listed> }>();
 
-  readonly #objectless: Pick<CanvasRunGateway, 'askNames'>;
+  readonly #canvasRuns: Pick<CanvasRunGateway, 'askNames'>;
 
-  constructor(client: KubeClient, objectless: Pick<CanvasRunGateway, 'askNames'>) {
-    this.#objectless = objectless;
+  constructor(client: KubeClient, canvasRuns: Pick<CanvasRunGateway, 'askNames'>) {
+    this.#canvasRuns = canvasRuns;
     this.#client = client;
   }
 
@@ -54,7 +54,7 @@ export class ListedWorkflows {
 
   /** Of the CanvasRuns only the live ones are listed, because thousands may end each minute. */
   async #read(namespace: string): Promise<Listed> {
-    const live = await this.#objectless.askNames(namespace, (names) => names.live(MOST_LIVE));
+    const live = await this.#canvasRuns.askNames(namespace, (names) => names.live(MOST_LIVE));
     const listed = [
       ...live.flatMap(({ names }) => names).map((name) => ({ name, hasEnded: false })),
       ...(await readTable(this.#client, namespace)),

@@ -1,10 +1,10 @@
 // The data API's access to CanvasRuns, the runs that have no Workflow object. It finds and opens their stores in Redis:
 // one for each connection that has a TaskQueue for canvases.
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { KeptCosts } from '#io/cost/kept-costs.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
+import { RedisCanvasRunStore } from '#io/objectless/redis/redis-objectless-store.ts';
 import { RunNames } from '#io/objectless/redis/run-names.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
@@ -53,7 +53,7 @@ export class CanvasRunGateway {
       const where = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
       const store = new AllRuns({
         ref,
-        store: new RedisObjectlessStore(where),
+        store: new RedisCanvasRunStore(where),
         results: new RedisResultStore({ ...where, openSubscriber: () => results.duplicate() }),
         queues: queues.filter(({ spec }) => spec.connection === ref.name),
         servesHighestFirst: broker.traits.servesHighestFirst,
@@ -66,7 +66,7 @@ export class CanvasRunGateway {
   }
 
   /** Throws `ServiceUnavailable` if the run may be in a Redis that cannot be reached. */
-  async find({ namespace, name }: ObjectRef): Promise<(CanvasRunLocation & { readonly run: ObjectlessRun }) | undefined> {
+  async find({ namespace, name }: ObjectRef): Promise<(CanvasRunLocation & { readonly run: StoredCanvasRun }) | undefined> {
     const warnings: string[] = [];
     for (const location of await this.locations(namespace, warnings)) {
       const run = await location.store.read(name);

@@ -5,7 +5,7 @@ import { fail, ok, type Result } from '#core/base/result.ts';
 import { run48Of } from '#core/base/task-id.ts';
 import { planVersion, type Plan } from '#core/canvas/plan.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import { isObjectless } from '#core/resources/objectless-run.ts';
+import { isStoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
@@ -49,15 +49,15 @@ export class RunGateway {
   readonly #client: KubeClient;
   readonly #gateway: Pick<QueueGateway, 'connect'>;
   readonly #history: HistoryDeps;
-  readonly #objectless: Pick<CanvasRunGateway, 'find' | 'locations'>;
+  readonly #canvasRuns: Pick<CanvasRunGateway, 'find' | 'locations'>;
   readonly #snapshots = new RunSnapshots();
 
   constructor(
     gateway: Pick<QueueGateway, 'connect'>,
     history: HistoryDeps,
-    objectless: Pick<CanvasRunGateway, 'find' | 'locations'>,
+    canvasRuns: Pick<CanvasRunGateway, 'find' | 'locations'>,
   ) {
-    this.#objectless = objectless;
+    this.#canvasRuns = canvasRuns;
     this.#client = history.client;
     this.#gateway = gateway;
     this.#history = history;
@@ -83,7 +83,7 @@ export class RunGateway {
   async #present(ref: ObjectRef): Promise<Workflow | undefined> {
     // An unavailable Redis must not hide the Workflows of other connections.
     const inRedis = ref.name.startsWith('canvas-')
-      ? await this.#objectless.find(ref).catch(() => undefined)
+      ? await this.#canvasRuns.find(ref).catch(() => undefined)
       : undefined;
     return inRedis?.run ?? readObject<Workflow>(this.#client, resources.workflows, ref);
   }
@@ -137,9 +137,9 @@ export class RunGateway {
    * run that the engine has taken over is in the run store by then.
    */
   async #small(workflow: Workflow): Promise<ReadSlots | undefined> {
-    if (!isObjectless(workflow) || workflow.objectless.isSmall !== true) return undefined;
+    if (!isStoredCanvasRun(workflow) || workflow.objectless.isSmall !== true) return undefined;
     const { namespace, uid } = workflow.metadata;
-    const locations = await this.#objectless.locations(namespace, []);
+    const locations = await this.#canvasRuns.locations(namespace, []);
     const { store } = locations.find(({ connection }) => connection === workflow.objectless.connection) ?? {};
     const stored = await store?.readState(workflow);
     return stored && { ...stored, run48: run48Of(uid) };
@@ -148,7 +148,7 @@ export class RunGateway {
   /** Reads the offloaded canvas of a run, if it is too large for a Workflow. */
   async #apart(workflow: Workflow): Promise<string | undefined> {
     if (!isKeptApart(workflow)) return undefined;
-    const locations = await this.#objectless.locations(workflow.metadata.namespace, []);
+    const locations = await this.#canvasRuns.locations(workflow.metadata.namespace, []);
     const found = await Promise.all(locations.map(({ store }) => store.apart(runUidOf(workflow))));
     return found.find((text) => text !== undefined);
   }

@@ -1,7 +1,7 @@
 // Resolves the UIDs and run ids in task messages to the names of their Workflows or CanvasRuns, so that the data API
 // can show to which run a task belongs. Names are cached for a few seconds per namespace.
 import { run48Of } from '#core/base/task-id.ts';
-import { objectlessOriginOf } from '#core/resources/objectless-run.ts';
+import { promotionOriginOf } from '#core/resources/objectless-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
@@ -28,10 +28,10 @@ export class WorkflowNames {
   readonly #client: KubeClient;
   readonly #known = new Map<string, Known>();
 
-  readonly #objectless: Pick<CanvasRunGateway, 'askNames'>;
+  readonly #canvasRuns: Pick<CanvasRunGateway, 'askNames'>;
 
-  constructor(client: KubeClient, objectless: Pick<CanvasRunGateway, 'askNames'>) {
-    this.#objectless = objectless;
+  constructor(client: KubeClient, canvasRuns: Pick<CanvasRunGateway, 'askNames'>) {
+    this.#canvasRuns = canvasRuns;
     this.#client = client;
   }
 
@@ -59,7 +59,7 @@ export class WorkflowNames {
     const { ofObjects, inRedis } = this.#knownIn(namespace);
     const objects = await ofObjects;
     const missing = new Set(run48s.filter((each) => !objects.has(each) && !inRedis.has(each)));
-    const found = missing.size === 0 ? [] : await this.#objectless.askNames(namespace, (names) => names.of(missing));
+    const found = missing.size === 0 ? [] : await this.#canvasRuns.askNames(namespace, (names) => names.of(missing));
     for (const each of missing) inRedis.set(each, found.find((names) => names.has(each))?.get(each));
     return new Map(
       run48s.flatMap((each) => {
@@ -82,7 +82,7 @@ export class WorkflowNames {
     for await (const workflow of workflowsIn(this.#client, namespace)) {
       const { name, uid } = workflow.metadata;
       // The Workflow of a promoted run has another UID than the run's messages.
-      for (const each of [objectlessOriginOf(workflow)?.uid ?? uid, uid]) names.set(run48Of(each), name);
+      for (const each of [promotionOriginOf(workflow)?.uid ?? uid, uid]) names.set(run48Of(each), name);
     }
     return names;
   }

@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { afterEach, expect, test } from 'vitest';
-import { objectlessAnnotation } from '#core/resources/objectless-run.ts';
+import { promotedRunAnnotation } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { processTimers } from '#io/process-timers.ts';
 import { Allowance } from '#operator/objectless/allowance.ts';
 import { LiveCanvasRuns } from '#operator/objectless/live-shelf.ts';
-import type { ObjectlessOptions } from '#operator/objectless/objectless-options.ts';
-import { ObjectlessRuns } from '#operator/objectless/objectless-runs.ts';
-import { newObjectlessUid, tagOf } from '#operator/objectless/objectless-uid.ts';
+import type { CanvasRunOptions } from '#operator/objectless/objectless-options.ts';
+import { CanvasRunRegistry } from '#operator/objectless/objectless-runs.ts';
+import { newCanvasRunUid, tagOf } from '#operator/objectless/objectless-uid.ts';
 import { MemoryObjectlessStore } from '../../../tools/simulation/stores/memory-objectless-store.ts';
 import { noObjectlessData } from '../../../tools/simulation/stores/objectless-data.ts';
 
@@ -16,20 +16,20 @@ const queueIn = (namespace: string): TaskQueue =>
     metadata: { namespace, name: 'workflows' },
     spec: { connection: 'main', canvases: { workflowAfter: '10s' } },
   }) as TaskQueue;
-const opened: ObjectlessRuns[] = [];
+const opened: CanvasRunRegistry[] = [];
 
 afterEach(() => {
   for (const each of opened.splice(0)) each.close();
 });
 
 /** An operator whose connection of `shop` works. That of `bank` has a TaskQueue, and does not. */
-async function operate(store: MemoryObjectlessStore, objects = new Map<string, object>()): Promise<ObjectlessRuns> {
+async function operate(store: MemoryObjectlessStore, objects = new Map<string, object>()): Promise<CanvasRunRegistry> {
   const subscribe = () => () => undefined;
   const queues = [queueIn('shop'), queueIn('bank')];
   const connection = { ref: { namespace: 'shop', name: 'main' }, broker: { traits: {} } };
   const ready = { state: 'Ready', connection };
   const engine = { ports: {}, onUnknownRun: subscribe, storeNowMs: () => 0 };
-  const runs = new ObjectlessRuns({
+  const runs = new CanvasRunRegistry({
     reflectors: {
       workflows: { subscribe, get: (key: string) => objects.get(key) },
       taskQueues: { subscribe, list: () => queues, group: () => queues },
@@ -41,18 +41,18 @@ async function operate(store: MemoryObjectlessStore, objects = new Map<string, o
     history: { addAll: () => undefined },
     log: console,
     storeOn: () => Promise.resolve(store),
-  } as unknown as ObjectlessOptions);
+  } as unknown as CanvasRunOptions);
   opened.push(runs);
   await expect.poll(() => runs.isLoaded({ namespace: 'shop', name: 'main' })).toBe(true);
   return runs;
 }
 
-function add(runs: ObjectlessRuns, name: string): Promise<boolean> {
+function add(runs: CanvasRunRegistry, name: string): Promise<boolean> {
   const wanted = { metadata: { namespace: 'shop', name }, spec: { task: 'a', ttlAfterFinished: '1h' } };
   return runs.add(queueIn('shop'), { wanted, notes: [] });
 }
 
-const namesOf = (runs: ObjectlessRuns): string[] => runs.list().map(({ metadata }) => metadata.name);
+const namesOf = (runs: CanvasRunRegistry): string[] => runs.list().map(({ metadata }) => metadata.name);
 
 test('two operators that take the same canvas make one run of it', async () => {
   const store = new MemoryObjectlessStore();
@@ -68,9 +68,9 @@ test('a Workflow that another leader has made for a run is no run of its own, un
   const [one, other] = [await operate(store), await operate(store, objects)];
   await add(one, 'a');
   const [uid] = await store.uids();
-  const gone = newObjectlessUid(tagOf({ namespace: 'shop', name: 'main' }), Math.random);
+  const gone = newCanvasRunUid(tagOf({ namespace: 'shop', name: 'main' }), Math.random);
   for (const [name, run] of Object.entries({ a: uid, b: gone })) {
-    const annotations = { [objectlessAnnotation]: `main/${run}` };
+    const annotations = { [promotedRunAnnotation]: `main/${run}` };
     objects.set(`shop/${name}`, { metadata: { namespace: 'shop', name, uid: `object ${name}`, annotations } });
   }
   expect(other.workflowAt('shop/a')?.metadata.uid).not.toBe('object a');
@@ -117,7 +117,7 @@ test('sweeps leave the runs that are kept, and those whose store cannot be read'
       .map((run) => runs.patchStatus(run, { state: 'Succeeded', finishedAt: 'now' })),
   );
   await Promise.all(runs.list().map((run) => runs.settle(run)));
-  const uidIn = (namespace: string): string => newObjectlessUid(tagOf({ namespace, name: 'main' }), () => 0.5);
+  const uidIn = (namespace: string): string => newCanvasRunUid(tagOf({ namespace, name: 'main' }), () => 0.5);
   const ofObject = '00000000-0000-4000-8000-000000000000';
   const all = [ended, live, uidIn('shop'), uidIn('bank'), uidIn('gone'), ofObject];
   expect(await runs.without(all, 'Any')).toEqual(new Set([uidIn('shop'), uidIn('gone'), ofObject]));

@@ -38,7 +38,7 @@ export class SimulatedPorts {
       ...this.#depths(),
       open: this.opener.open,
       engineOn: (...given) => this.#engineOn(...given),
-      objectlessOn: () => Promise.resolve(linkedObjectless(home, this.#linkTo(home, failures.broker))),
+      canvasRunStoreOn: () => Promise.resolve(linkedObjectless(home, this.#linkTo(home, failures.broker))),
       resultsOn: () => this.#results(),
       pastRuns: linkedPastRuns(home, this.#linkTo(home, failures.broker)),
       newToken: () => `${this.#actor.name} ${timeline.nowMs} ${(this.#tokens += 1)}`,

@@ -1,4 +1,4 @@
-import { ObjectlessRuns } from '#operator/objectless/objectless-runs.ts';
+import { CanvasRunRegistry } from '#operator/objectless/objectless-runs.ts';
 import { WorkedTimes } from '#operator/objectless/worked-times.ts';
 import { GivenEnds } from '#operator/runs/given-ids/given-ends.ts';
 import type { PlantedBug } from '../planted-bug.ts';
@@ -33,10 +33,10 @@ export const canvasBugs: Readonly<Record<string, PlantedBug>> = {
 
 function removedBeforeStored(): () => void {
   return replaced(
-    ObjectlessRuns.prototype,
+    CanvasRunRegistry.prototype,
     'add',
     (add) =>
-      function (this: ObjectlessRuns, ...args: Parameters<typeof add>): Promise<boolean> {
+      function (this: CanvasRunRegistry, ...args: Parameters<typeof add>): Promise<boolean> {
         add.apply(this, args).catch(() => undefined);
         return Promise.resolve(true);
       },

@@ -1,5 +1,5 @@
 import type { CanvasBroker, WaitingMessage } from '#io/brokers/canvas-broker.ts';
-import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
+import type { CanvasRunStore } from '#io/objectless/objectless-store.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
 import { MemoryObjectlessStore } from '../stores/memory-objectless-store.ts';
 import { MemoryRecordStore } from '../stores/memory-record-store.ts';
@@ -33,7 +33,7 @@ export function linkedCanvases(redis: FakeRedis, link: Link, tasks: readonly str
 const changing = /^(write|trim|ask|remove|add|poll|freeze|defer|finish|request|set)/;
 
 /** The store of runs without an object and their records, over a connection. Every method of both goes through. */
-export function linkedObjectless(redis: FakeRedis, link: Link): ObjectlessStore {
+export function linkedObjectless(redis: FakeRedis, link: Link): CanvasRunStore {
   const linked = (prototype: object, storeIn: (data: RedisData) => object): object => {
     const methods = Object.getOwnPropertyNames(prototype).filter((name) => name !== 'constructor');
     const call = (method: string, args: unknown[]): Promise<unknown> => {
@@ -46,7 +46,7 @@ export function linkedObjectless(redis: FakeRedis, link: Link): ObjectlessStore 
     return Object.fromEntries(methods.map((method) => [method, (...args: unknown[]) => call(method, args)]));
   };
   const records = linked(MemoryRecordStore.prototype, ({ objectless }) => objectless.records);
-  return { ...linked(MemoryObjectlessStore.prototype, ({ objectless }) => objectless), records } as ObjectlessStore;
+  return { ...linked(MemoryObjectlessStore.prototype, ({ objectless }) => objectless), records } as CanvasRunStore;
 }
 
 /** Reads the depth of the queue for canvases, and of no other. */

@@ -2,7 +2,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import type { ObjectlessRequest } from '#io/objectless/run-queries.ts';
+import type { CanvasRunRequest } from '#io/objectless/run-queries.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';
@@ -15,7 +15,7 @@ import { drawSentCanvas, uuidBy } from './sent-canvas.ts';
 import type { SentSwarm } from './sent-swarm.ts';
 import type { WrittenCanvas } from './written-canvases.ts';
 
-const changes: Readonly<Record<ObjectlessRequest, object>> = {
+const changes: Readonly<Record<CanvasRunRequest, object>> = {
   Workflow: {},
   Cancel: { cancel: true },
   Retry: { retryFailed: 1 },
@@ -113,7 +113,7 @@ export class CeleryClient {
     broker.change(({ canvases }) => canvases.push(encodeTaskMessage(draft)));
   }
 
-  #askLater(sent: CanvasCase, request: ObjectlessRequest, afterMs: number): void {
+  #askLater(sent: CanvasCase, request: CanvasRunRequest, afterMs: number): void {
     this.#world.timeline.in(afterMs, this.#actor, `asks ${request} of ${sent.name}`, () => {
       void this.#ask(sent, request).then((isAccepted) => {
         if (isAccepted) sent.asked.add(request);
@@ -123,7 +123,7 @@ export class CeleryClient {
   }
 
   /** The run in Redis counts first, as for the dashboard. Only a run that the engine has ended as failed is retried. */
-  async #ask({ name }: CanvasCase, request: ObjectlessRequest): Promise<boolean> {
+  async #ask({ name }: CanvasCase, request: CanvasRunRequest): Promise<boolean> {
     const { home, api, apiServer } = this.#world;
     if (!home.isUp || home.refused !== undefined || !apiServer.isUp) return false;
     const mayAsk = ({ status }: Workflow): boolean => request !== 'Retry' || status?.state === 'Failed';

@@ -2,7 +2,7 @@
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { DirectPlanner } from '#core/sent-canvases/direct-run.ts';
-import { objectlessUidOf, workflowNameOf } from '#io/sent-canvases/run-names.ts';
+import { canvasRunUidOf, workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';
 import { Link } from '../kernel/link.ts';
@@ -25,7 +25,7 @@ export async function sendDirectly(
   if (stored === undefined) return false;
   const planner = new DirectPlanner({ ...stored.rule, prefix: '', indexPrefix: '' }, stored.routes);
   const newId = (): string => uuidBy(chance);
-  const uid = objectlessUidOf(stored.rule.uidTag, newId());
+  const uid = canvasRunUidOf(stored.rule.uidTag, newId());
   const run = planner.plan(draft, { uid, servesHighestFirst: false, nowMs: home.clockMs, newId, origin: 'client' });
   if (run === undefined) return false;
   const { meta, chords, drafts } = run;

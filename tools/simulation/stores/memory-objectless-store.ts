@@ -1,26 +1,26 @@
 import { run48Of } from '#core/base/task-id.ts';
-import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import {
   droppedAtOnce,
   endListOf,
   owedAtOnce,
   rememberedMs,
   rememberedNames,
-  type ObjectlessChange,
-  type ObjectlessStore,
-  type ObjectlessWrite,
+  type CanvasRunTransaction,
+  type CanvasRunStore,
+  type CanvasRunWrite,
   type CanvasRunList,
   type CanvasRunRetention,
   type ListedCanvasRun,
 } from '#io/objectless/objectless-store.ts';
-import { oldestFirst, type ObjectlessRequest, type RunListQuery } from '#io/objectless/run-queries.ts';
+import { oldestFirst, type CanvasRunRequest, type RunListQuery } from '#io/objectless/run-queries.ts';
 import { headText, parseRun, specText } from '#io/objectless/objectless-text.ts';
 import { MemoryRecordStore, type RecordSurroundings } from './memory-record-store.ts';
 import { findEntry, removeEntry } from './record-data.ts';
 import { noObjectlessData, type Entry } from './objectless-data.ts';
 
 /** Keeps runs without an object in memory. Replacing `data` is a loss of data. */
-export class MemoryObjectlessStore implements ObjectlessStore {
+export class MemoryObjectlessStore implements CanvasRunStore {
   data = noObjectlessData();
   readonly records: MemoryRecordStore;
 
@@ -42,7 +42,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     return Promise.resolve({ Live: count('Live'), Succeeded: count('Succeeded'), Failed: count('Failed') });
   }
 
-  read(name: string): Promise<ObjectlessRun | undefined> {
+  read(name: string): Promise<StoredCanvasRun | undefined> {
     const entry = this.data.entries.get(name);
     return Promise.resolve(entry && parseRun(entry.head, entry.spec));
   }
@@ -51,7 +51,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     return Promise.resolve(this.data.apart.get(uid));
   }
 
-  ask(name: string, request: ObjectlessRequest): Promise<boolean> {
+  ask(name: string, request: CanvasRunRequest): Promise<boolean> {
     const { entries, asked } = this.data;
     if (!entries.has(name)) return Promise.resolve(false);
     asked.delete(`${request} ${name}`);
@@ -59,12 +59,12 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     return Promise.resolve(true);
   }
 
-  load(): ReturnType<ObjectlessStore['load']> {
+  load(): ReturnType<CanvasRunStore['load']> {
     const runs = this.#on('Live').flatMap(({ head, spec }) => parseRun(head, spec) ?? []);
     return Promise.resolve({ revision: this.data.revision, runs });
   }
 
-  write({ from, to, nowMs, writes }: ObjectlessChange): ReturnType<ObjectlessStore['write']> {
+  write({ from, to, nowMs, writes }: CanvasRunTransaction): ReturnType<CanvasRunStore['write']> {
     const { revision, taken } = this.data;
     if (revision !== from) return Promise.resolve('Outdated');
     this.data.revision = to;
@@ -74,7 +74,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     return Promise.resolve({ refused });
   }
 
-  poll(): ReturnType<ObjectlessStore['poll']> {
+  poll(): ReturnType<CanvasRunStore['poll']> {
     const { revision, asked, entries, records } = this.data;
     const finished = [...records.entries.values()].flatMap(({ record: { name, isOwed }, finished: end }) =>
       end === undefined ? [] : [{ name, isOwed, atMs: end.atMs }],
@@ -115,7 +115,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
   }
 
   /** Returns whether the write was made. This store never has a small run of 0.4.0 to take over. */
-  #make(write: ObjectlessWrite, nowMs: number): boolean {
+  #make(write: CanvasRunWrite, nowMs: number): boolean {
     const { entries, taken, asked } = this.data;
     if (write.is === 'Answer') asked.delete(`${write.request} ${write.name}`);
     else if (write.is === 'Remove') for (const each of [entries, taken]) each.delete(write.name);
@@ -124,7 +124,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     return true;
   }
 
-  #change(write: Extract<ObjectlessWrite, { is: 'Change' | 'End' }>, atMs: number): void {
+  #change(write: Extract<CanvasRunWrite, { is: 'Change' | 'End' }>, atMs: number): void {
     const { run } = write;
     const known = this.data.entries.get(run.metadata.name);
     const isOwed = run.objectless.isOwed === true;
@@ -132,7 +132,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     if (known !== undefined) this.data.entries.set(known.name, { ...known, head: headText(run), ...end });
   }
 
-  #add(write: Extract<ObjectlessWrite, { is: 'Add' | 'Restore' | 'Adopt' }>, atMs: number): boolean {
+  #add(write: Extract<CanvasRunWrite, { is: 'Add' | 'Restore' | 'Adopt' }>, atMs: number): boolean {
     const { entries, taken, apart, records } = this.data;
     const { name, uid } = write.run.metadata;
     if (write.is === 'Add' && [entries, taken, records.entries].some((names) => names.has(name))) return false;

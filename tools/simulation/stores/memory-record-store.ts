@@ -4,7 +4,7 @@ import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
 import { isComplete, type RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
-import { oldestFirst, type ObjectlessRequest, type RunListCursor } from '#io/objectless/run-queries.ts';
+import { oldestFirst, type CanvasRunRequest, type RunListCursor } from '#io/objectless/run-queries.ts';
 import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '#io/sent-canvases/record-store.ts';
 import type {
   AddVerdict,
@@ -81,7 +81,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     return Promise.resolve(this.#claim(claim));
   }
 
-  request(name: string, request: ObjectlessRequest): Promise<boolean> {
+  request(name: string, request: CanvasRunRequest): Promise<boolean> {
     const entry = this.#find(name);
     if (entry === undefined) return Promise.resolve(false);
     if (request !== 'Workflow' && entry.finished !== undefined) return Promise.resolve(true);
