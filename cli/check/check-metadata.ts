@@ -47,7 +47,7 @@ export function checkMetadata(manifest: Manifest): readonly Finding[] {
     if (!written.includes(key) && !served.includes(key)) refuse(`metadata.${stepOf(key)}`, unknownField(key, written));
   checkName(manifest, refuse);
   const { namespace } = fields;
-  if (typeof namespace === 'string' ? !isNamespace(namespace) : isGiven(namespace))
+  if (typeof namespace === 'string' ? !isNamespace(namespace) : isSet(namespace))
     refuse(
       'metadata.namespace',
       'is no name of a namespace: small letters, digits and - only, 63 at most; quote a number',
@@ -58,13 +58,13 @@ export function checkMetadata(manifest: Manifest): readonly Finding[] {
 }
 
 /** A key that a template rendered empty (null) counts as absent. */
-function isGiven(value: unknown): boolean {
+function isSet(value: unknown): boolean {
   return value !== undefined && value !== null;
 }
 
 function checkName(manifest: Manifest, refuse: Refuse): void {
   const { name, generateName } = fieldsOf(fieldsOf(manifest.value)['metadata']);
-  if (!isGiven(name)) {
+  if (!isSet(name)) {
     if (typeof generateName !== 'string') refuse('metadata.name', 'is missing; give the object a name');
     // The API server appends a random suffix to `generateName`.
     else if (!objectName().safeParse(`${generateName}x`).success)
@@ -80,7 +80,7 @@ function checkName(manifest: Manifest, refuse: Refuse): void {
 
 /** Checks labels or annotations, which map keys to strings. */
 function checkTexts(texts: unknown, path: string, refuse: Refuse): void {
-  if (!isGiven(texts)) return;
+  if (!isSet(texts)) return;
   if (typeof texts !== 'object' || Array.isArray(texts) || isRawNumber(texts)) {
     refuse(path, 'must be an object, such as { team: data }');
     return;

@@ -10,14 +10,14 @@ import { callOf, sourceOf, templateOf } from '../check/check-templates.ts';
 import { Unusable } from '../exit-code.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import { firingOf, type Firing, type WhichFiring } from './firing.ts';
-import { refuseValues, withValues, type GivenValues } from './given-values.ts';
+import { refuseValues, withValues, type ParameterValues } from './given-values.ts';
 
 export interface Choice {
   readonly file: string;
   readonly name: string | undefined;
   /** The text that precedes a name when the user selects one, such as `--name `. Used in error messages. */
   readonly option: string;
-  readonly parameters?: GivenValues | undefined;
+  readonly parameters?: ParameterValues | undefined;
   /** Which scheduled time to run. Set only by callers that can run a CronWorkflow. */
   readonly firing?: WhichFiring;
 }

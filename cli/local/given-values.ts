@@ -14,7 +14,7 @@ import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { Unusable } from '../exit-code.ts';
 
 /** Parameter values, as the `NAME=VALUE` texts of `-p` options or as an object. */
-export type GivenValues = readonly string[] | Readonly<Record<string, unknown>>;
+export type ParameterValues = readonly string[] | Readonly<Record<string, unknown>>;
 
 export interface FilledCall {
   /** The template call with the user's values, which override the values it already had. */
@@ -25,7 +25,7 @@ export interface FilledCall {
 const shownCharacters = 60;
 
 /** Resolves a template with the user's parameter values. Throws `Unusable`, naming each invalid value. */
-export function withValues(template: TemplateSource, before: TemplateCall, given: GivenValues): FilledCall {
+export function withValues(template: TemplateSource, before: TemplateCall, given: ParameterValues): FilledCall {
   const { name } = template.metadata;
   const parsed = parseTemplate(template.spec);
   if (!parsed.ok) throw new Unusable(`WorkflowTemplate ${name} is invalid: ${summariseProblems(parsed.error)}`);
@@ -39,11 +39,11 @@ export function withValues(template: TemplateSource, before: TemplateCall, given
 }
 
 /** Throws `Unusable` if the user gave parameter values for an object that uses no template. */
-export function refuseValues(given: GivenValues, what: string): void {
+export function refuseValues(given: ParameterValues, what: string): void {
   if (Object.keys(given).length > 0) throw new Unusable(`${what} names no template, so it takes no parameters`);
 }
 
-function isTexts(given: GivenValues): given is readonly string[] {
+function isTexts(given: ParameterValues): given is readonly string[] {
   return Array.isArray(given);
 }
 

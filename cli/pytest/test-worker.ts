@@ -44,7 +44,7 @@ export class TestWorker {
   readonly #held = new Map<number, Held>();
   /** The jobs whose duration has passed, by job tag. */
   readonly #released = new Map<string, Begun>();
-  readonly #given = new Map<string, { readonly job: Job; readonly pid: number }>();
+  readonly #delivered = new Map<string, { readonly job: Job; readonly pid: number }>();
   #begun: Begun | undefined;
   #lastPid = 0;
   #hasIdleProcess = false;
@@ -101,7 +101,7 @@ export class TestWorker {
     const job = (await this.#ask('next', { pid })) as Job | null;
     this.#hasIdleProcess = false;
     if (job === null) return;
-    this.#given.set(job.tag, { job, pid });
+    this.#delivered.set(job.tag, { job, pid });
     this.#hand({ job });
   }
 
@@ -117,8 +117,8 @@ export class TestWorker {
 
   #begin(begin: JobBegin): BeginOrder {
     const { clock, durationsMs } = this.#options;
-    const given = this.#given.get(begin.tag);
-    this.#given.delete(begin.tag);
+    const given = this.#delivered.get(begin.tag);
+    this.#delivered.delete(begin.tag);
     this.#begun = this.#released.get(begin.tag);
     if (this.#released.delete(begin.tag) || given === undefined) return { does: 'Run' };
     const order = this.#ask('begin', begin) as BeginOrder;

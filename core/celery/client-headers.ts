@@ -53,10 +53,10 @@ const fieldHeaders = ['shadow', 'group', 'group_index', 'stamped_headers', 'stam
  * Converts a client's headers to the fields of a message. `arpeggioHeaders` take precedence, and come first for readers
  * that search the raw text.
  */
-export function headerFields(given: ReadonlyMap<string, JsonText>, ours: ReadonlyMap<string, JsonText>): HeaderFields {
-  if (given.size === 0) return { headers: ours };
+export function headerFields(clientHeaders: ReadonlyMap<string, JsonText>, ours: ReadonlyMap<string, JsonText>): HeaderFields {
+  if (clientHeaders.size === 0) return { headers: ours };
   const headers = new Map(ours);
-  for (const [name, text] of given) if (!ours.has(name)) headers.set(name, text);
+  for (const [name, text] of clientHeaders) if (!ours.has(name)) headers.set(name, text);
   if (!fieldHeaders.some((name) => headers.has(name))) return { headers };
   const take = (name: string, form: RegExp, otherwise: string): JsonText => {
     const text = headers.get(name);

@@ -2,7 +2,7 @@ import { quote } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { encodeJsonBase64 } from './base64.ts';
 import { emptyEmbedText, encodeEmbed } from './embed.ts';
-import { givenValuesHeader, taskOnWire } from './large-value.ts';
+import { referenceArgumentsHeader, taskOnWire } from './large-value.ts';
 import type { TaskMessageDraft, TimeLimit } from './task-message.ts';
 
 const noTimeLimit: TimeLimit = [null, null];
@@ -27,8 +27,8 @@ export function encodeTaskMessage(draft: TaskMessageDraft): string {
 
 function encodeHeaders(draft: TaskMessageDraft, id: string): string {
   const [hard, soft] = draft.timelimit ?? noTimeLimit;
-  const given = draft.headers?.get(givenValuesHeader);
-  const task = given === undefined ? draft.task : taskOnWire(given);
+  const referencesHeader = draft.headers?.get(referenceArgumentsHeader);
+  const task = referencesHeader === undefined ? draft.task : taskOnWire(referencesHeader);
   return (
     `"lang":"py","task":${quote(task)},"id":${id},"shadow":${nullable(draft.shadow)},` +
     `"eta":${nullable(draft.eta)},"expires":${nullable(draft.expires)},"group":${nullable(draft.group)},` +
@@ -57,8 +57,8 @@ function encodeProperties(draft: TaskMessageDraft, id: string): string {
   );
 }
 
-function reprOf(text: JsonText, given: JsonText | undefined): string {
-  if (given !== undefined) return given;
+function reprOf(text: JsonText, override: JsonText | undefined): string {
+  if (override !== undefined) return override;
   const inside = text.length === 2 ? '' : '...';
   return text.startsWith('[') ? `"(${inside})"` : `"{${inside}}"`;
 }

@@ -22,19 +22,19 @@ export const valuesInHeader = 'arpeggio_values_in';
  * Header of a message whose arguments contain references: `[mark, task]`. The message's own task name is then
  * `largeValuesTask`.
  */
-export const givenValuesHeader = 'arpeggio_given_values';
+export const referenceArgumentsHeader = 'arpeggio_given_values';
 
 /**
  * Workers that cannot resolve references do not know this task, so they fail the message instead of passing a reference
  * to user code.
  */
-export const givenValuesTask = 'arpeggio.with_large_values';
+export const largeValuesTask = 'arpeggio.with_large_values';
 
 /**
  * The same for references that workers of 0.3.0 would misread, such as those of `list-parts.ts`. The header is then
  * `[mark, task, 2]`.
  */
-export const givenListsTask = 'arpeggio.with_large_lists';
+export const largeListsTask = 'arpeggio.with_large_lists';
 
 /** A reference to a large value. */
 export interface ValueReference {
@@ -155,12 +155,12 @@ export function withMarkedValues(
 ): TaskMessageDraft {
   const { argsText, kwargsText, deliveryTag: mark, headers = [], task } = draft;
   if (!isNew && !hasReference(argsText) && !hasReference(kwargsText)) return draft;
-  const given = isNew || hasListParts(argsText) || hasListParts(kwargsText) ? [mark, task, 2] : [mark, task];
+  const header = isNew || hasListParts(argsText) || hasListParts(kwargsText) ? [mark, task, 2] : [mark, task];
   return {
     ...draft,
     argsText: markReferences(argsText, mark),
     kwargsText: markReferences(kwargsText, mark),
-    headers: new Map([...headers, [givenValuesHeader, stringifyJson(given)]]),
+    headers: new Map([...headers, [referenceArgumentsHeader, stringifyJson(header)]]),
   };
 }
 
@@ -171,13 +171,13 @@ export function markReferences(text: JsonText, mark: string): JsonText {
 }
 
 /** The placeholder task name for a message with this `referenceArgumentsHeader`. */
-export function taskOnWire(given: JsonText): string {
-  return /,\s*2\s*\]$/.test(given) ? givenListsTask : givenValuesTask;
+export function taskOnWire(header: JsonText): string {
+  return /,\s*2\s*\]$/.test(header) ? largeListsTask : largeValuesTask;
 }
 
 /** The real task name of a message, which is in `referenceArgumentsHeader` if `task` is a placeholder. */
-export function taskIn({ task, [givenValuesHeader]: given }: Readonly<Record<string, unknown>>): unknown {
-  return (task === givenValuesTask || task === givenListsTask) && Array.isArray(given) ? given[1] : task;
+export function taskIn({ task, [referenceArgumentsHeader]: header }: Readonly<Record<string, unknown>>): unknown {
+  return (task === largeValuesTask || task === largeListsTask) && Array.isArray(header) ? header[1] : task;
 }
 
 /** A reference within a longer text, from `start` up to but excluding `end`. */

@@ -20,7 +20,7 @@ export interface Signature {
 }
 
 /** Creates the signature of a plain task. Fields that are not passed are empty. */
-export function signature(task: string, given: Partial<Omit<Signature, 'task'>> = {}): Signature {
+export function signature(task: string, sig: Partial<Omit<Signature, 'task'>> = {}): Signature {
   return {
     task,
     argsText: '[]' as JsonText,
@@ -28,21 +28,21 @@ export function signature(task: string, given: Partial<Omit<Signature, 'task'>> 
     options: new Map(),
     subtaskType: null,
     immutable: false,
-    ...given,
+    ...sig,
   };
 }
 
 /** Writes all six keys, in Celery's order. When one is missing, a worker fails a task that has already succeeded. */
-export function encodeSignature(given: Signature): JsonText {
-  return `{${signatureFields(given)}}` as JsonText;
+export function encodeSignature(sig: Signature): JsonText {
+  return `{${signatureFields(sig)}}` as JsonText;
 }
 
 /** The six fields without braces, because a carrier adds a seventh. */
-export function signatureFields(given: Signature): string {
-  const type = given.subtaskType === null ? 'null' : quote(given.subtaskType);
+export function signatureFields(sig: Signature): string {
+  const type = sig.subtaskType === null ? 'null' : quote(sig.subtaskType);
   return (
-    `"task":${quote(given.task)},"args":${given.argsText},"kwargs":${given.kwargsText},` +
-    `"options":${objectOf(given.options)},"subtask_type":${type},"immutable":${String(given.immutable)}`
+    `"task":${quote(sig.task)},"args":${sig.argsText},"kwargs":${sig.kwargsText},` +
+    `"options":${objectOf(sig.options)},"subtask_type":${type},"immutable":${String(sig.immutable)}`
   );
 }
 
@@ -78,13 +78,13 @@ export function decodeSignatures(texts: readonly JsonText[]): Result<readonly Si
 }
 
 /** Reads a string option; undefined when it is missing, null or not a string. */
-export function stringOption(given: Signature, name: string): string | undefined {
-  return decodeString(given.options.get(name));
+export function stringOption(sig: Signature, name: string): string | undefined {
+  return decodeString(sig.options.get(name));
 }
 
 /** Reads a list option. As in Celery, a single signature counts as a list of one. */
-export function listOption(given: Signature, name: string): readonly JsonText[] {
-  const text = given.options.get(name);
+export function listOption(sig: Signature, name: string): readonly JsonText[] {
+  const text = sig.options.get(name);
   if (text === undefined || text === 'null') return [];
   return elements(text) ?? [text];
 }

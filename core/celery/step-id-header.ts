@@ -11,8 +11,8 @@ import type { TaskMessage } from './task-message.ts';
  */
 export const stepIdHeader = 'arpeggio_step_id';
 
-export function encodeStepIdHeader(encodedId: string, givenId: string): JsonText {
-  return stringifyJson([encodedId, givenId]);
+export function encodeStepIdHeader(encodedId: string, clientId: string): JsonText {
+  return stringifyJson([encodedId, clientId]);
 }
 
 /** The id by which the engine knows a message: its encoded id from the header, or else the message's own id. */
@@ -22,6 +22,6 @@ export function stepIdOf({ id, headers }: Pick<TaskMessage, 'id' | 'headers'>): 
 
 /** Like `stepIdOf`, from the text of the header. */
 export function stepIdIn(header: JsonText | undefined, id: string): string {
-  const [encodedId, givenId] = (header === undefined ? [] : (elements(header) ?? [])).map(decodeString);
-  return givenId === id ? (encodedId ?? id) : id;
+  const [encodedId, clientId] = (header === undefined ? [] : (elements(header) ?? [])).map(decodeString);
+  return clientId === id ? (encodedId ?? id) : id;
 }

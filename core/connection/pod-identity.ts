@@ -25,16 +25,16 @@ type Variables = Readonly<Record<string, string | undefined>>;
  * pod's.
  */
 export function identitySourceOf(env: Variables): IdentitySource | undefined {
-  const given = (name: string): string | undefined => (env[name] === '' ? undefined : env[name]);
-  const [role, tokenFile] = [given('AWS_ROLE_ARN'), given('AWS_WEB_IDENTITY_TOKEN_FILE')];
+  const envValue = (name: string): string | undefined => (env[name] === '' ? undefined : env[name]);
+  const [role, tokenFile] = [envValue('AWS_ROLE_ARN'), envValue('AWS_WEB_IDENTITY_TOKEN_FILE')];
   if (role !== undefined && tokenFile !== undefined) {
-    const region = given('AWS_REGION') ?? given('AWS_DEFAULT_REGION') ?? 'us-east-1';
-    const url = given('AWS_ENDPOINT_URL_STS') ?? awsUrlOf('sts', region);
-    return { kind: 'WebIdentity', url, role, tokenFile, session: given('AWS_ROLE_SESSION_NAME') ?? 'arpeggio' };
+    const region = envValue('AWS_REGION') ?? envValue('AWS_DEFAULT_REGION') ?? 'us-east-1';
+    const url = envValue('AWS_ENDPOINT_URL_STS') ?? awsUrlOf('sts', region);
+    return { kind: 'WebIdentity', url, role, tokenFile, session: envValue('AWS_ROLE_SESSION_NAME') ?? 'arpeggio' };
   }
-  const url = given('AWS_CONTAINER_CREDENTIALS_FULL_URI');
+  const url = envValue('AWS_CONTAINER_CREDENTIALS_FULL_URI');
   if (url === undefined) return undefined;
-  const [file, token] = [given('AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE'), given('AWS_CONTAINER_AUTHORIZATION_TOKEN')];
+  const [file, token] = [envValue('AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE'), envValue('AWS_CONTAINER_AUTHORIZATION_TOKEN')];
   return { kind: 'Container', url, tokenFile: file, token };
 }
 

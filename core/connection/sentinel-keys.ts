@@ -21,10 +21,10 @@ type Refusal = readonly [key: string, error: string];
 export function parseSentinelKeys(
   data: Data,
 ): Result<{ readonly broker: SentinelSettings; readonly results: SentinelSettings }, Refusal> {
-  const given = Object.keys(sentinelKeys).find((key) => data[key] !== undefined);
-  if (given === undefined) return ok({ broker: {}, results: {} });
+  const presentKey = Object.keys(sentinelKeys).find((key) => data[key] !== undefined);
+  if (presentKey === undefined) return ok({ broker: {}, results: {} });
   if (!Object.values(data).some((value) => /^\s*sentinel:/i.test(value ?? ''))) {
-    return fail([given, 'is for sentinel:// URLs, and no URL is one; write such a URL, or delete the key']);
+    return fail([presentKey, 'is for sentinel:// URLs, and no URL is one; write such a URL, or delete the key']);
   }
   const refusal = refusalOf(data);
   if (refusal !== undefined) return fail(refusal);

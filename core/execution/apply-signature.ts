@@ -19,7 +19,7 @@ import {
   withOptions,
   type Option,
 } from './composite.ts';
-import { draftOf, type Given } from './task-draft.ts';
+import { draftOf, type SuccessorInput } from './task-draft.ts';
 
 /** The messages that a signature becomes, and the result tuple that its parent lists among its children. */
 export interface Applied {
@@ -46,73 +46,73 @@ const noChords: ReadonlyMap<string, ChordHeader> = new Map();
  */
 export function applySignature(
   text: JsonText,
-  given: Given,
+  input: SuccessorInput,
   { place = [], chain = [] }: { readonly place?: readonly Option[]; readonly chain?: readonly JsonText[] } = {},
 ): Application {
   const decoded = decodeSignature(text);
-  return decoded.ok ? applyBefore(withOptions(decoded.value, place), chain, given) : decoded;
+  return decoded.ok ? applyBefore(withOptions(decoded.value, place), chain, input) : decoded;
 }
 
 /** Applies a signature that is followed by the steps of `chain`, which lists the last step first. */
-export function applyBefore(signature: Signature, chain: readonly JsonText[], given: Given): Application {
+export function applyBefore(signature: Signature, chain: readonly JsonText[], input: SuccessorInput): Application {
   if (signature.subtaskType !== null || signature.options.has('chain'))
-    return apply(withMore(signature, { chain }), given);
+    return apply(withMore(signature, { chain }), input);
   // A plain task carries the steps as they are, which saves joining and splitting their texts.
-  const draft = draftOf(signature, given, chain);
+  const draft = draftOf(signature, input, chain);
   return ok({ drafts: [draft], child: taskTuple(draft.id), chords: noChords });
 }
 
-export function apply(signature: Signature, given: Given): Application {
+export function apply(signature: Signature, input: SuccessorInput): Application {
   switch (signature.subtaskType) {
     case 'chain':
-      return applyChain(signature, withArgs(signature, given));
+      return applyChain(signature, withArgs(signature, input));
     case 'group':
-      return applyGroup(signature, withArgs(signature, given));
+      return applyGroup(signature, withArgs(signature, input));
     case 'chord':
-      return applyChord(signature, withArgs(signature, given));
+      return applyChord(signature, withArgs(signature, input));
     default: {
-      const draft = draftOf(signature, given);
+      const draft = draftOf(signature, input);
       return ok({ drafts: [draft], child: taskTuple(draft.id), chords: noChords });
     }
   }
 }
 
 /** A composite has arguments if the client called it with some. They go to its first tasks. */
-function withArgs({ argsText, immutable }: Signature, given: Given): Given {
+function withArgs({ argsText, immutable }: Signature, input: SuccessorInput): SuccessorInput {
   const own = elements(argsText) ?? [];
-  return own.length === 0 ? given : { ...given, args: immutable ? own : [...given.args, ...own] };
+  return own.length === 0 ? input : { ...input, args: immutable ? own : [...input.args, ...own] };
 }
 
 /** Only the first step is published. Its messages carry the remaining steps. */
-function applyChain(signature: Signature, given: Given): Application {
+function applyChain(signature: Signature, input: SuccessorInput): Application {
   const steps = stepsOf(signature);
   if (!steps.ok) return steps;
   const [first, ...rest] = steps.value as [Signature, ...Signature[]];
   const chain = [...listOption(signature, 'chain'), ...rest.toReversed().map(encodeSignature)];
-  return apply(withMore(withOptions(first, chosenOptions(signature)), { chain }), given);
+  return apply(withMore(withOptions(first, chosenOptions(signature)), { chain }), input);
 }
 
 /** Each member becomes a message. With a step after it, the group is the header of a chord. */
-function applyGroup(signature: Signature, given: Given): Application {
-  const group = stringOption(signature, 'task_id') ?? given.context.newId();
+function applyGroup(signature: Signature, input: SuccessorInput): Application {
+  const group = stringOption(signature, 'task_id') ?? input.context.newId();
   const members = membersOf(signature, quote(group));
   if (!members.ok) return members;
   const chosen = chosenOptions(signature);
   const called = members.value.map((member) => withOptions(member, chosen));
   const chain = listOption(signature, 'chain');
   const next = chain.at(-1);
-  if (next === undefined) return applyMembers(called, group, given);
+  if (next === undefined) return applyMembers(called, group, input);
   const body = decodeSignature(next);
   if (!body.ok) return body;
-  return applyHeader(called, { group, body: withMore(body.value, { chain: chain.slice(0, -1) }) }, given);
+  return applyHeader(called, { group, body: withMore(body.value, { chain: chain.slice(0, -1) }) }, input);
 }
 
-function applyMembers(members: readonly Signature[], group: string, given: Given): Application {
+function applyMembers(members: readonly Signature[], group: string, input: SuccessorInput): Application {
   const drafts: TaskMessageDraft[] = [];
   const children: JsonText[] = [];
   const chords = new Map<string, ChordHeader>();
   for (const member of members) {
-    const applied = apply(member, given);
+    const applied = apply(member, input);
     if (!applied.ok) return applied;
     drafts.push(...applied.value.drafts);
     children.push(applied.value.child);
@@ -121,25 +121,25 @@ function applyMembers(members: readonly Signature[], group: string, given: Given
   return ok({ drafts, child: groupTuple(group, children), chords });
 }
 
-function applyChord(signature: Signature, given: Given): Application {
+function applyChord(signature: Signature, input: SuccessorInput): Application {
   const parts = chordParts(signature);
   if (!parts.ok) return parts;
-  const group = stringOption(signature, 'task_id') ?? given.context.newId();
+  const group = stringOption(signature, 'task_id') ?? input.context.newId();
   const chosen = chosenOptions(signature);
   const header = parts.value.header.map((member) => withOptions(member, chosen));
-  return applyHeader(header, { group, body: bodyOf(signature, parts.value.body) }, given);
+  return applyHeader(header, { group, body: bodyOf(signature, parts.value.body) }, input);
 }
 
 /** Each member of a header becomes messages, the last of which carry the body. */
 function applyHeader(
   header: readonly Signature[],
   { group, body }: { readonly group: string; readonly body: Signature },
-  given: Given,
+  input: SuccessorInput,
 ): Application {
   const members = header.filter((member) => reportsOf(member) > 0);
-  if (members.length === 0) return apply(body, { ...given, args: ['[]' as JsonText] });
+  if (members.length === 0) return apply(body, { ...input, args: ['[]' as JsonText] });
   const options = new Map(body.options);
-  options.set('root_id', quote(given.parent.rootId));
+  options.set('root_id', quote(input.parent.rootId));
   // Celery sends an explicit null here, unless priorities are inherited.
   if (!options.has('priority')) options.set('priority', nullText);
   if (!options.has('group_id')) options.set('group_id', quote(group));
@@ -152,7 +152,7 @@ function applyHeader(
   const applied = applyMembers(
     members.map((member, index) => inHeader(member, positionOptions(index))),
     group,
-    given,
+    input,
   );
   if (!applied.ok) return applied;
   const reports = members.reduce((sum, member) => sum + reportsOf(member), 0);

@@ -137,13 +137,13 @@ const noFollowers: Followers = { drafts: [], children: [], chords: nothing.chord
 function startFollowers(message: TaskMessage, first: JsonText, context: SettleContext): Result<Followers, DecodeError> {
   const { callbacks, chain } = message.embed;
   if (callbacks.length === 0 && chain.length === 0) return ok(noFollowers);
-  const given = { parent: message, args: [first], context };
+  const input = { parent: message, args: [first], context };
   const applied: Applied[] = [];
   const group = context.newId();
   for (const [index, text] of callbacks.entries()) {
     // Several callbacks become one group; a single one does not.
     const place = [['group_id', stringifyJson(group)] as const, ['group_index', stringifyJson(index)] as const];
-    const each = applySignature(text, given, callbacks.length > 1 ? { place } : {});
+    const each = applySignature(text, input, callbacks.length > 1 ? { place } : {});
     if (!each.ok) return each;
     applied.push(each.value);
   }
@@ -151,7 +151,7 @@ function startFollowers(message: TaskMessage, first: JsonText, context: SettleCo
   const children = callbacks.length > 1 ? [groupTuple(group, tuples)] : tuples;
   const next = chain.at(-1);
   if (next !== undefined) {
-    const each = applySignature(next, given, { chain: chain.slice(0, -1) });
+    const each = applySignature(next, input, { chain: chain.slice(0, -1) });
     if (!each.ok) return each;
     applied.push(each.value);
     children.push(each.value.child);

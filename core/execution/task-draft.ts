@@ -13,7 +13,7 @@ import { baggageHeader, traceparentHeader, tracestateHeader } from '../telemetry
 import type { SettleContext } from './settle-context.ts';
 
 /** What a task passes on to the tasks that it starts. */
-export interface Given {
+export interface SuccessorInput {
   readonly parent: Pick<
     TaskMessage,
     'id' | 'rootId' | 'stamps' | 'stampedHeaders' | 'headers' | 'routingKey' | 'replyTo'
@@ -26,7 +26,7 @@ export interface Given {
 /** The message for one plain signature. A task without a queue of its own goes to the queue of its parent. */
 export function draftOf(
   signature: Signature,
-  { parent, args, context }: Given,
+  { parent, args, context }: SuccessorInput,
   chain = listOption(signature, 'chain'),
 ): TaskMessageDraft {
   const { argsText, kwargsText, immutable, task } = signature;
@@ -66,7 +66,7 @@ export function draftOf(
 const passedHeaders = [traceparentHeader, tracestateHeader, baggageHeader];
 
 /** What follows a task belongs to the same trace, unless its signature names another. */
-function headersOf(signature: Signature, parent: Given['parent']): ReadonlyMap<string, JsonText> {
+function headersOf(signature: Signature, parent: SuccessorInput['parent']): ReadonlyMap<string, JsonText> {
   const own = entries(presentOption(signature, 'headers') ?? '{}') ?? new Map<string, JsonText>();
   if (own.has(traceparentHeader) || !passedHeaders.some((name) => parent.headers.has(name))) return own;
   const passed = passedHeaders.flatMap((name) => {
@@ -99,7 +99,7 @@ function linksOf(
 
 function destinationOf(
   signature: Signature,
-  parent: Given['parent'],
+  parent: SuccessorInput['parent'],
   context: SettleContext,
 ): Required<Pick<TaskMessageDraft, 'queue' | 'priority' | 'replyTo'>> {
   return {

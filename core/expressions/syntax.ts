@@ -32,8 +32,8 @@ export interface Call {
 
 export function callOf({ op, args }: SyntaxNode): Call | undefined {
   if (op === 'call') {
-    const [name, given] = args as [string, SyntaxNode[]];
-    return { name, args: given };
+    const [name, callArgs] = args as [string, SyntaxNode[]];
+    return { name, args: callArgs };
   }
   if (op !== 'rcall') return undefined;
   const [name, receiver, given] = args as [string, SyntaxNode, SyntaxNode[]];

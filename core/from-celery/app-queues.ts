@@ -49,9 +49,9 @@ export function readAppQueues(settings: Fields, warnings: TranslationWarnings): 
   const ofAll = maxPriority === undefined ? {} : { 'x-max-priority': maxPriority };
   const ofType = (setting: string): Fields =>
     settingOf(settings, setting) === 'quorum' ? { 'x-queue-type': 'quorum' } : {};
-  const given = entriesIn(settingOf(settings, 'task_queues'), warnings).map((entry) => queueOf(entry, usual, warnings));
+  const declared = entriesIn(settingOf(settings, 'task_queues'), warnings).map((entry) => queueOf(entry, usual, warnings));
   const own = { name: defaultQueue, arguments: ofType('task_default_queue_type'), bindings: [usual] };
-  const listed = (given.length > 0 ? given : [own]).map((queue) => ({
+  const listed = (declared.length > 0 ? declared : [own]).map((queue) => ({
     ...queue,
     arguments: { ...ofAll, ...queue.arguments },
   }));
@@ -97,13 +97,13 @@ function entryIn(value: unknown, warnings: TranslationWarnings): readonly Entry[
 }
 
 function queueOf(entry: Entry, usual: Binding, warnings: TranslationWarnings): AppQueue {
-  const { name, queue_arguments: given, bindings } = entry;
+  const { name, queue_arguments: declared, bindings } = entry;
   if (entry['durable'] === false || entry['auto_delete'] === true || entry['exclusive'] === true)
     warnings.add(`transient ${name}`, `the queue ${named(name)} is declared as transient, and a TaskQueue is durable`);
   const bound = Array.isArray(bindings) ? bindings.filter(isFields) : [];
   return {
     name,
-    arguments: { ...shortHandsOf(entry), ...(isFields(given) ? given : {}) },
+    arguments: { ...shortHandsOf(entry), ...(isFields(declared) ? declared : {}) },
     bindings: (bound.length > 0 ? bound : [entry]).map((each) => bindingOf(each, usual)),
   };
 }
@@ -130,8 +130,8 @@ function shortHandsOf(entry: Fields): Fields {
 }
 
 function bindingOf(entry: Fields, usual: Binding): Binding {
-  const given = entry['exchange'];
-  const { name, type } = isFields(given) ? given : { name: given, type: entry['exchange_type'] };
+  const declared = entry['exchange'];
+  const { name, type } = isFields(declared) ? declared : { name: declared, type: entry['exchange_type'] };
   const key = [entry['binding_key'], entry['routing_key']].find((each) => typeof each === 'string' && each !== '');
   const hasOwn = typeof name === 'string' && name !== '';
   return {

@@ -10,16 +10,16 @@ import { named, type Fields } from './wire-signature.ts';
 export const cacheOption = 'arpeggio_cache';
 
 /** Reads `{ttl, version, sameImage}`, where a number is seconds. Throws `Untranslatable`. */
-export function cachePolicyOf(given: unknown, path: string): CachePolicy | undefined {
-  if (given === undefined || given === null) return undefined;
-  const { ttl, version = '', sameImage = false, ...others } = given as Fields;
+export function cachePolicyOf(value: unknown, path: string): CachePolicy | undefined {
+  if (value === undefined || value === null) return undefined;
+  const { ttl, version = '', sameImage = false, ...others } = value as Fields;
   const ttlMs = ttlMsOf(ttl);
   const isKnown = Object.keys(others).length === 0;
   if (ttlMs > 0 && typeof version === 'string' && typeof sameImage === 'boolean' && isKnown)
     return sameImage ? { ttlMs, version, sameImage } : { ttlMs, version };
   throw new Untranslatable(
     `${path}.options.${cacheOption}`,
-    `is ${named(stringifyJson(given))}; give ttl as seconds or as text such as 24h, and a version as text if you need one; sameImage is true or false`,
+    `is ${named(stringifyJson(value))}; give ttl as seconds or as text such as 24h, and a version as text if you need one; sameImage is true or false`,
   );
 }
 

@@ -104,7 +104,7 @@ function priorityOf(given: number | undefined, reading: OptionReading): { priori
 
 function queueOf(options: Fields, path: string, { taskQueueOf }: OptionReading): string | undefined {
   const { exchange, routing_key: routingKey } = options;
-  const queue = givenQueue(options['queue'], path);
+  const queue = explicitQueue(options['queue'], path);
   if (typeof exchange === 'string' && exchange !== '' && typeof queue !== 'string')
     throw new Untranslatable(
       path,
@@ -120,9 +120,9 @@ function queueOf(options: Fields, path: string, { taskQueueOf }: OptionReading):
   );
 }
 
-function givenQueue(value: unknown, path: string): string | undefined {
+function explicitQueue(value: unknown, path: string): string | undefined {
   const name = queueNameIn(value);
-  if (name !== undefined || !isGiven(value)) return name;
+  if (name !== undefined || !isPresent(value)) return name;
   throw new Untranslatable(`${path}.options.queue`, `is no name of a queue: ${named(stringifyJson(value))}`);
 }
 
@@ -131,14 +131,14 @@ function startOf(options: Fields, path: string, notes: TranslationWarnings): Tas
   const { eta } = options;
   const countdown = numberIn(options, 'countdown', path) ?? 0;
   if (countdown > 0) return { countdownMs: msIn(countdown) };
-  return countdown === 0 && isGiven(eta) ? { etaMs: momentOf(eta, { place: `${path}.options.eta`, notes }) } : {};
+  return countdown === 0 && isPresent(eta) ? { etaMs: momentOf(eta, { place: `${path}.options.eta`, notes }) } : {};
 }
 
 function expiryOf(expires: unknown, path: string, notes: TranslationWarnings): Expiry | undefined {
   const after = numberOf(expires);
   // A zero or negative duration, as `deadline - now` may give, expires the task. A spec cannot express such a duration.
   if (after !== undefined) return msIn(after) > 0 ? { afterMs: msIn(after) } : { atMs: 0 };
-  return isGiven(expires) ? { atMs: momentOf(expires, { place: `${path}.options.expires`, notes }) } : undefined;
+  return isPresent(expires) ? { atMs: momentOf(expires, { place: `${path}.options.expires`, notes }) } : undefined;
 }
 
 /** A soft limit that is not below the hard limit has no effect in Celery, so it is dropped. */
@@ -154,14 +154,14 @@ function limitsOf(options: Fields, path: string): TaskOptions {
 function numberIn(options: Fields, name: string, path: string): number | undefined {
   const value = options[name];
   const number = numberOf(value);
-  if (number !== undefined || !isGiven(value)) return number;
+  if (number !== undefined || !isPresent(value)) return number;
   throw new Untranslatable(
     `${path}.options.${name}`,
     `is no number: ${named(stringifyJson(value))}; give one such as 5`,
   );
 }
 
-function isGiven(value: unknown): boolean {
+function isPresent(value: unknown): boolean {
   return value !== undefined && value !== null;
 }
 

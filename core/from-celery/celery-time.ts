@@ -32,12 +32,12 @@ interface Read {
  * puts a space before the time. A datetime without a time zone counts as UTC, Celery's default.
  */
 export function momentOf(value: unknown, { place, notes }: Read): number {
-  const given = isFields(value) && value['__type__'] === 'datetime' ? value['__value__'] : value;
-  const text = typeof given === 'string' ? given.replace(/^(\d{4}-\d\d-\d\d) /, '$1T') : '';
+  const raw = isFields(value) && value['__type__'] === 'datetime' ? value['__value__'] : value;
+  const text = typeof raw === 'string' ? raw.replace(/^(\d{4}-\d\d-\d\d) /, '$1T') : '';
   if (Number.isNaN(msOf(text)))
     throw new Untranslatable(
       place,
-      `is no datetime: ${named(stringifyJson(given))}; give one such as 2027-01-31T08:00:00+00:00`,
+      `is no datetime: ${named(stringifyJson(raw))}; give one such as 2027-01-31T08:00:00+00:00`,
     );
   if (!/(?:Z|[+-]\d\d:?\d\d)$/.test(text)) notes.add('naive', `${place} has no time zone and counts as UTC`);
   return msOf(text);

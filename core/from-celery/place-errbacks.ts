@@ -26,9 +26,9 @@ function hasHandlers({ link, linkError }: Element): boolean {
 /**
  * Moves all errbacks down to tasks, as Celery does when it sends a canvas. Those of a chord do not apply to its header.
  */
-function handedDown(element: Element, given: readonly Element[], placing: Placing): Element {
-  placing.copies.count(given);
-  const errbacks = distinct([...element.linkError, ...given]);
+function handedDown(element: Element, inherited: readonly Element[], placing: Placing): Element {
+  placing.copies.count(inherited);
+  const errbacks = distinct([...element.linkError, ...inherited]);
   // Celery calls every errback in the task's own list, even duplicates.
   const more = errbacks.slice(distinct(element.linkError).length);
   if (element.kind === 'Task' || element.kind === 'Map') return withErrbacks(element, [...element.linkError, ...more]);

@@ -2,7 +2,7 @@
 // map signature.
 import { parseSpelled } from '#core/base/json-part.ts';
 import type { MapElement } from '#core/canvas/element.ts';
-import { isGiven, type WireSignature } from './wire-signature.ts';
+import { isNonNull, type WireSignature } from './wire-signature.ts';
 
 type Bounds = Pick<MapElement, 'maxFailures' | 'maxParallel' | 'batch'>;
 
@@ -11,7 +11,7 @@ export function readBounds({ kwargs }: WireSignature, names: readonly (keyof Bou
   return Object.fromEntries(
     names.flatMap((name) => {
       const part = kwargs.get(name);
-      return isGiven(part) ? [[name, parseSpelled(part.text)]] : [];
+      return isNonNull(part) ? [[name, parseSpelled(part.text)]] : [];
     }),
   );
 }

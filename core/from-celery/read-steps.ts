@@ -9,7 +9,7 @@ import { relocateErrbacks } from './place-errbacks.ts';
 import { taskQueueName } from './task-queue-name.ts';
 import { translateElement, translateHandlers } from './translate-element.ts';
 import { translateFinally } from './translate-finally.ts';
-import { nothingGiven, type Reading } from './translate-task.ts';
+import { nothingInherited, type Reading } from './translate-task.ts';
 import { noParts } from './wire-signature.ts';
 
 export interface StepSurroundings extends Partial<Omit<Reading, 'notes' | 'copyLimit'>> {
@@ -40,7 +40,7 @@ export function readSteps(canvas: JsonPart, surroundings: StepSurroundings, note
   const all = JsonPart.of(surroundings.options ?? '{}').fields() ?? noParts;
   const options = new Map([...all].filter(([name]) => name !== 'link' && name !== 'link_error'));
   // Nothing can wait for the root, so a canvas with a name can also be sent alone.
-  const { name: _, ...root } = translateElement(canvas, { ...nothingGiven, options, path: 'canvas', reading });
+  const { name: _, ...root } = translateElement(canvas, { ...nothingInherited, options, path: 'canvas', reading });
   const { link, linkError } = translateHandlers(all, 'send_task', reading);
   const whole = { ...root, link: [...root.link, ...link], linkError: [...root.linkError, ...linkError] };
   return { root: relocateErrbacks(whole, { asCelery }), finally: translateFinally(surroundings.finally, reading) };

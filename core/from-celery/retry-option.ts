@@ -19,10 +19,10 @@ const spans: ReadonlySet<string> = new Set(['backoff', 'maxBackoff']);
  * Accepts the fields of a Workflow's `retry`, where a duration may also be a number of seconds. The error names the
  * field.
  */
-export function readRetry(given: unknown): Result<RetryPolicy, string> {
-  if (typeof given !== 'object' || given === null || Array.isArray(given))
+export function readRetry(value: unknown): Result<RetryPolicy, string> {
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
     return fail('give an object such as { maxRetries: 3 }');
-  const fields = Object.entries(defined(given as Fields)).map(withSpan);
+  const fields = Object.entries(defined(value as Fields)).map(withSpan);
   const known = Object.keys(retrySchema.shape);
   const [unknown] = fields.find(([name]) => !known.includes(name)) ?? [];
   if (unknown !== undefined) return fail(`${unknown.slice(0, 64)}: ${unknownField(unknown, known)}`);

@@ -13,12 +13,12 @@ const spans: ReadonlySet<string> = new Set(['deadline', 'ttlAfterFinished']);
  */
 export function readRunArguments(kwargs: Fields, other?: string): Fields {
   return Object.fromEntries(
-    Object.entries(kwargs).map(([given, value]) => {
-      const name = given.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase());
+    Object.entries(kwargs).map(([key, value]) => {
+      const name = key.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase());
       if (!runArguments.some((known) => known === name))
         throw new Untranslatable(
           'arpeggio.run',
-          `has no argument ${named(given)}; beside ${other === undefined ? 'the canvas it takes' : `the template it takes ${other},`} ${runArguments.join(', ')}`,
+          `has no argument ${named(key)}; beside ${other === undefined ? 'the canvas it takes' : `the template it takes ${other},`} ${runArguments.join(', ')}`,
         );
       const seconds = spans.has(name) ? numberOf(value) : undefined;
       return [name, seconds === undefined ? value : spanOf(seconds)];

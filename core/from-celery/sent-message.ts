@@ -10,7 +10,7 @@ import type { SentMessage } from '#core/canvas/sent.ts';
 import { isTaskHeader } from '#core/celery/client-headers.ts';
 import type { TranslationWarnings } from './notes.ts';
 import { Untranslatable } from './untranslatable.ts';
-import { isGiven, named, noParts, partsOf, type Parts } from './wire-signature.ts';
+import { isNonNull, named, noParts, partsOf, type Parts } from './wire-signature.ts';
 
 /** Options that Celery sends as a header, with the name of the header. */
 const asHeaders = [
@@ -54,7 +54,7 @@ export function sentMessageIn(options: Parts, path: string, { notes, checkHeader
   const headers = new Map<string, JsonText>();
   for (const [option, header] of asHeaders) {
     const value = options.get(option);
-    if (isGiven(value)) headers.set(header, value.text);
+    if (isNonNull(value)) headers.set(header, value.text);
   }
   const stamps = stampsIn(options);
   if (stamps.size > 0) headers.set('stamped_headers', stringifyJson([...stamps.keys()])).set('stamps', textOf(stamps));
@@ -76,7 +76,7 @@ export function sentMessageIn(options: Parts, path: string, { notes, checkHeader
 
 function idIn(options: Parts, name: string, path: string): string | undefined {
   const value = options.get(name);
-  if (!isGiven(value)) return undefined;
+  if (!isNonNull(value)) return undefined;
   // kombu writes a `UUID` as an object with its hex digits.
   const digits = value.fields()?.get('__value__')?.fields()?.get('hex')?.string;
   const id = value.string ?? digits?.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
@@ -101,14 +101,14 @@ export function stampsIn(options: Parts): Parts {
  * Merges the options of a signature with those that it inherits. As in Celery, the inherited ones take precedence,
  * except for the group and the stamps. Headers and stamps of both are kept.
  */
-export function mergedOptions(own: Parts, given: Parts): Parts {
-  if (given.size === 0) return own;
-  const merged = new Map([...own, ...given, ...stampsIn(own)]);
+export function mergedOptions(own: Parts, inherited: Parts): Parts {
+  if (inherited.size === 0) return own;
+  const merged = new Map([...own, ...inherited, ...stampsIn(own)]);
   const group = own.get('group_id');
-  if (isGiven(group)) merged.set('group_id', group);
-  const stamped = new Set([...stampsIn(own).keys(), ...stampsIn(given).keys()]);
+  if (isNonNull(group)) merged.set('group_id', group);
+  const stamped = new Set([...stampsIn(own).keys(), ...stampsIn(inherited).keys()]);
   if (stamped.size > 0) merged.set('stamped_headers', JsonPart.of(stringifyJson([...stamped])));
-  const headers = [own, given].flatMap((options) => [...(options.get('headers')?.fields() ?? [])]);
+  const headers = [own, inherited].flatMap((options) => [...(options.get('headers')?.fields() ?? [])]);
   if (headers.length > 0) merged.set('headers', JsonPart.of(textOf(new Map(headers))));
   return merged;
 }

@@ -9,9 +9,9 @@ import { readBounds } from './read-bounds.ts';
 import { mergedOptions } from './sent-message.ts';
 import { stepTask } from './step-task.ts';
 import { translateMap } from './translate-map.ts';
-import { bare, nothingGiven, translateCall, type Given, type SignatureScope, type Reading } from './translate-task.ts';
+import { bare, nothingInherited, translateCall, type Inherited, type SignatureScope, type Reading } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
-import { isGiven, noParts, readSignature, signaturesIn, type Parts, type WireSignature } from './wire-signature.ts';
+import { isNonNull, noParts, readSignature, signaturesIn, type Parts, type WireSignature } from './wire-signature.ts';
 
 type Translate = (found: WireSignature, scope: SignatureScope) => Element;
 
@@ -57,7 +57,7 @@ export function translateHandlers(
 ): Pick<Element, 'link' | 'linkError'> {
   const handlersIn = (option: string): readonly Element[] =>
     signaturesIn(options.get(option)).map((each, at) =>
-      translateElement(each, { ...nothingGiven, path: `${path}.${option}[${at}]`, reading }),
+      translateElement(each, { ...nothingInherited, path: `${path}.${option}[${at}]`, reading }),
     );
   return { link: handlersIn('link'), linkError: handlersIn('link_error') };
 }
@@ -71,23 +71,23 @@ function without(options: Parts, names: readonly string[]): Parts {
 }
 
 /** What a composite passes on to its members: `apply_async` merges its own arguments and options into theirs. */
-function passedOn({ args, kwargs, options, immutable }: WireSignature, given: Given): Given {
+function passedOn({ args, kwargs, options, immutable }: WireSignature, inherited: Inherited): Inherited {
   return {
-    args: immutable ? args : [...given.args, ...args],
-    kwargs: new Map([...(kwargs.get('kwargs')?.fields() ?? []), ...given.kwargs]),
-    options: mergedOptions(without(options, notPassed), given.options),
-    ofLast: new Map([...given.ofLast, ...[...options].filter(([name, own]) => ofResult.includes(name) && !own.isNull)]),
+    args: immutable ? args : [...inherited.args, ...args],
+    kwargs: new Map([...(kwargs.get('kwargs')?.fields() ?? []), ...inherited.kwargs]),
+    options: mergedOptions(without(options, notPassed), inherited.options),
+    ofLast: new Map([...inherited.ofLast, ...[...options].filter(([name, own]) => ofResult.includes(name) && !own.isNull)]),
   };
 }
 
 /** Only the first step gets the options of a chain. */
 function translateChain(found: WireSignature, scope: SignatureScope): Element {
   const { path, reading } = scope;
-  const given = passedOn(found, scope);
+  const inherited = passedOn(found, scope);
   const steps = signaturesIn(found.kwargs.get('tasks')).map((each, at, all) =>
     translateElement(each, {
-      ...(at === 0 ? given : nothingGiven),
-      ofLast: at === all.length - 1 ? given.ofLast : noParts,
+      ...(at === 0 ? inherited : nothingInherited),
+      ofLast: at === all.length - 1 ? inherited.ofLast : noParts,
       path: `${path}.tasks[${at}]`,
       reading,
     }),
@@ -110,9 +110,9 @@ export function isNamedOrWaits({ name, dependsOn }: Element): boolean {
 
 function translateGroup(found: WireSignature, scope: SignatureScope): Element {
   const { path, reading } = scope;
-  const given = passedOn(found, scope);
-  const within = { ...given, path: `${path}.tasks`, reading };
-  const members = translateMembers(found.kwargs.get('tasks'), given.ofLast.get('task_id'), within);
+  const inherited = passedOn(found, scope);
+  const within = { ...inherited, path: `${path}.tasks`, reading };
+  const members = translateMembers(found.kwargs.get('tasks'), inherited.ofLast.get('task_id'), within);
   return { kind: 'Group', members, ...readBounds(found), ...bare };
 }
 
@@ -124,7 +124,7 @@ function translateMembers(
 ): readonly Element[] {
   const members: Element[] = [];
   for (const [at, each] of signaturesIn(value).entries()) {
-    const ofLast = isGiven(groupId) ? groupPositionOptions(groupId, members.length) : noParts;
+    const ofLast = isNonNull(groupId) ? groupPositionOptions(groupId, members.length) : noParts;
     const member = translateElement(each, { ...scope, ofLast, path: `${scope.path}[${at}]` });
     if (member.kind !== 'Chain' || member.members.length > 0) members.push(member);
   }
@@ -141,18 +141,18 @@ function groupPositionOptions(groupId: JsonPart, index: number): Parts {
 function translateChord(found: WireSignature, scope: SignatureScope): Element {
   const { path, reading } = scope;
   const body = found.kwargs.get('body');
-  if (!isGiven(body))
+  if (!isNonNull(body))
     throw new Untranslatable(path, 'is a chord without a body; give it one, or send its header as a group');
-  const given = passedOn(found, scope);
+  const inherited = passedOn(found, scope);
   const { members, options } = headerOf(found.kwargs.get('header'));
   const header = translateMembers(members, options.get('task_id'), {
-    ...{ ...given, path: `${path}.header`, reading },
-    options: mergedOptions(without(options, notPassed), given.options),
+    ...{ ...inherited, path: `${path}.header`, reading },
+    options: mergedOptions(without(options, notPassed), inherited.options),
   });
   const inner = translateElement(body, {
-    ...{ ...nothingGiven, path: `${path}.body`, reading },
-    options: without(given.options, ['countdown', 'eta']),
-    ofLast: given.ofLast,
+    ...{ ...nothingInherited, path: `${path}.body`, reading },
+    options: without(inherited.options, ['countdown', 'eta']),
+    ofLast: inherited.ofLast,
   });
   return { kind: 'Chord', header, body: inner, ...readBounds(found), ...bare };
 }
@@ -174,8 +174,8 @@ function translateParallelMap(found: WireSignature, scope: SignatureScope): Elem
   const list = found.kwargs.get('it') ?? args[0];
   const items = list?.items()?.map(({ text }) => text);
   if (list !== undefined && items === undefined) throw new Untranslatable(`${path}.it`, 'is no list');
-  const each = translateElement(found.kwargs.get('each'), { ...nothingGiven, options, path: `${path}.each`, reading });
-  if (isGiven(found.options.get('task_id')) || tasksIn(each).some(({ sent }) => sent?.id !== undefined))
+  const each = translateElement(found.kwargs.get('each'), { ...nothingInherited, options, path: `${path}.each`, reading });
+  if (isNonNull(found.options.get('task_id')) || tasksIn(each).some(({ sent }) => sent?.id !== undefined))
     throw new Untranslatable(path, 'is a map with a task id, which all of its items would share; remove the id');
   const over = items === undefined ? ({ from: 'Input' } as const) : ({ from: 'List', items } as const);
   return {

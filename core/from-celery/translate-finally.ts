@@ -3,7 +3,7 @@
 import type { JsonPart } from '#core/base/json-part.ts';
 import type { TaskElement } from '#core/canvas/element.ts';
 import { isNamedOrWaits, translateElement } from './translate-element.ts';
-import { nothingGiven, type Reading } from './translate-task.ts';
+import { nothingInherited, type Reading } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { signaturesIn } from './wire-signature.ts';
 
@@ -11,7 +11,7 @@ import { signaturesIn } from './wire-signature.ts';
 export function translateFinally(signatures: JsonPart | undefined, reading: Reading): readonly TaskElement[] {
   return signaturesIn(signatures).map((each, at) => {
     const path = `finally[${at}]`;
-    const task = translateElement(each, { ...nothingGiven, path, reading });
+    const task = translateElement(each, { ...nothingInherited, path, reading });
     if (task.kind !== 'Task' || task.link.length + task.linkError.length > 0 || isNamedOrWaits(task))
       throw new Untranslatable(path, 'is more than one call; give a single task without callbacks and without a name');
     if (task.sent?.id !== undefined)

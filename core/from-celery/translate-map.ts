@@ -5,7 +5,7 @@ import { parseSpelled } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';
 import { numberOf } from './celery-time.ts';
-import { bare, nothingGiven, translateCall, type SignatureScope } from './translate-task.ts';
+import { bare, nothingInherited, translateCall, type SignatureScope } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { noParts, readSignature, type WireSignature } from './wire-signature.ts';
 
@@ -18,7 +18,7 @@ export function translateMap(found: WireSignature, scope: SignatureScope): Eleme
   const { task } = readSignature(found.kwargs.get('task'), `${path}.task`);
   // The options of the map itself say how its message is sent. Those of the task have no effect in Celery.
   const call = { task, args: [], kwargs: noParts, options: found.options, immutable: false };
-  const each = translateCall(call, { ...nothingGiven, options: scope.options, ofLast: scope.ofLast, path, reading });
+  const each = translateCall(call, { ...nothingInherited, options: scope.options, ofLast: scope.ofLast, path, reading });
   const unpack = found.task !== 'celery.map';
   if (found.task !== 'celery.chunks') return mapOf(each, texts, unpack);
   const size = Math.max(1, Math.trunc(numberOf(parseSpelled(found.kwargs.get('n')?.text ?? '1')) ?? 1));

@@ -5,7 +5,7 @@ import type { TaskElement } from '#core/canvas/element.ts';
 import { callFieldsOf, type OptionReading } from './call-fields.ts';
 import type { CopyLimit } from './copy-limit.ts';
 import { mergedOptions, textOf } from './sent-message.ts';
-import { isGiven, noParts, type Parts, type WireSignature } from './wire-signature.ts';
+import { isNonNull, noParts, type Parts, type WireSignature } from './wire-signature.ts';
 
 export interface Reading extends OptionReading {
   readonly copyLimit: CopyLimit;
@@ -14,7 +14,7 @@ export interface Reading extends OptionReading {
 }
 
 /** What an element inherits from the signatures around it, as when Celery applies them. */
-export interface Given {
+export interface Inherited {
   readonly args: readonly JsonPart[];
   readonly kwargs: Parts;
   readonly options: Parts;
@@ -23,13 +23,13 @@ export interface Given {
 }
 
 /** The position of an element, and what it inherits. */
-export interface SignatureScope extends Given {
+export interface SignatureScope extends Inherited {
   /** The path for error messages: `canvas.tasks[1].header[0]`. */
   readonly path: string;
   readonly reading: Reading;
 }
 
-export const nothingGiven: Given = { args: [], kwargs: noParts, options: noParts, ofLast: noParts };
+export const nothingInherited: Inherited = { args: [], kwargs: noParts, options: noParts, ofLast: noParts };
 
 /** The fields of an element without handlers. */
 export const bare = { onFailure: 'Fail', link: [], linkError: [] } as const;
@@ -42,7 +42,7 @@ export function translateCall(found: WireSignature, scope: SignatureScope): Task
   const args = immutable ? found.args : [...scope.args, ...found.args];
   const kwargs = immutable ? found.kwargs : new Map([...found.kwargs, ...scope.kwargs]);
   const options = new Map(mergedOptions(found.options, scope.options));
-  for (const [name, value] of scope.ofLast) if (!isGiven(options.get(name))) options.set(name, value);
+  for (const [name, value] of scope.ofLast) if (!isNonNull(options.get(name))) options.set(name, value);
   return {
     kind: 'Task',
     ...{ task, args: args.map(({ text }) => text), kwargs: textOf(kwargs), immutable },

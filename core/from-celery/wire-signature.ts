@@ -39,11 +39,11 @@ export function readSignature(value: JsonPart | undefined, path: string): WireSi
 
 /** The signatures in an option or an argument: a list, a single one, a group of them, or none. */
 export function signaturesIn(value: JsonPart | undefined): readonly JsonPart[] {
-  return isGiven(value) ? (value.items() ?? [value]) : [];
+  return isNonNull(value) ? (value.items() ?? [value]) : [];
 }
 
 /** An option that is null counts as absent, as in Celery. */
-export function isGiven(value: JsonPart | undefined): value is JsonPart {
+export function isNonNull(value: JsonPart | undefined): value is JsonPart {
   return value !== undefined && !value.isNull;
 }
 
@@ -57,14 +57,14 @@ export function named(text: string): string {
 }
 
 function listOf(value: JsonPart | undefined, path: string): readonly JsonPart[] {
-  const items = isGiven(value) ? value.items() : [];
+  const items = isNonNull(value) ? value.items() : [];
   if (items !== undefined) return items;
   throw new Untranslatable(path, 'is no list');
 }
 
 /** Throws `Untranslatable`. */
 export function partsOf(value: JsonPart | undefined, path: string): Parts {
-  const fields = isGiven(value) ? value.fields() : noParts;
+  const fields = isNonNull(value) ? value.fields() : noParts;
   if (fields !== undefined) return fields;
   throw new Untranslatable(path, 'is no object');
 }

@@ -24,12 +24,12 @@ export const itemPath = () =>
     .exactOptional()
     .describe('Inside a map within a map: the index of the item in each of these maps, the outermost first.');
 const shownTask = () => z.string().max(255);
-const givenName = () => z.string().max(63).exactOptional().describe('The name that the element was given in spec.');
+const elementNameField = () => z.string().max(63).exactOptional().describe('The name that the element was given in spec.');
 
 export const stepStatusSchema = z.strictObject({
   id: count().describe("The step's number: the position of its element in the tree as written, counted from the root."),
   path: path().describe('The path of the element in spec, such as spec.chain[2].group[0].'),
-  name: givenName(),
+  name: elementNameField(),
   task: shownTask().exactOptional().describe("The task's name. Absent if the element is not a task."),
   state: stateWord().describe(
     'The state of the step. Waiting: it waits for earlier steps. Scheduled: it waits for its time. Held: it is due and not sent yet. Queued: no worker was seen to start it. Running: a worker runs it. Retrying: its worker retries it by itself. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or maxFailures says to go on. Lost: it was lost with its worker. PassedOver: its condition was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or an element around it was passed over or had no items. Cancelled: it was cancelled.',
@@ -92,7 +92,7 @@ export const stepStatusSchema = z.strictObject({
 export const stepFailureSchema = z.strictObject({
   step: count().describe("The step's number, as in steps."),
   path: path().describe('The path of the element in spec.'),
-  name: givenName(),
+  name: elementNameField(),
   task: shownTask().exactOptional().describe("The task's name."),
   attempt: count().exactOptional().describe('How often the task had been started again. Absent for the first attempt.'),
   member: member(),
@@ -116,7 +116,7 @@ export const stepFailureSchema = z.strictObject({
 export const notStoppedSchema = z.strictObject({
   step: count().describe("The step's number, as in steps."),
   path: path().describe('The path of the element in spec.'),
-  name: givenName(),
+  name: elementNameField(),
   task: shownTask().describe("The task's name."),
   member: member(),
   taskId: taskId().describe('The Celery task id of the attempt that is still running.'),

@@ -138,15 +138,15 @@ function memberSignature(member: StageTask, fields: ResultFields, start: RunStar
 
 function stepSignature({ index, task }: PlannedTask, fields: ResultFields, start: RunStart): Signature {
   const { uid, trace } = start;
-  const [encodedId, givenId] = [encodedIdOf(uid, index), task.sent?.id];
+  const [encodedId, clientId] = [encodedIdOf(uid, index), task.sent?.id];
   // Arpeggio's headers come first, for readers that search the raw text of a message.
   const headers = new Map<string, JsonText>()
     .set(keyHeader, quote(`${uid}/${index}/0`))
     .set(canvasHeader, encodeCanvasHeader({ uid, ...fields }));
-  if (givenId !== undefined) headers.set(stepIdHeader, encodeStepIdHeader(encodedId, givenId));
+  if (clientId !== undefined) headers.set(stepIdHeader, encodeStepIdHeader(encodedId, clientId));
   for (const [name, text] of Object.entries(trace?.headersOf(encodedId) ?? {}))
     if (text !== undefined) headers.set(name, quote(text));
-  return taskSignature(task, { id: givenId ?? encodedId, headers, storesResult: true }, start);
+  return taskSignature(task, { id: clientId ?? encodedId, headers, storesResult: true }, start);
 }
 
 interface Identity {

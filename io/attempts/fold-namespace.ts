@@ -4,7 +4,7 @@
 import { isFailure, recentGroups, withFailures } from '#core/attempts/fold/failure-groups.ts';
 import { followWorker, type ClusterFacts, type FollowedWorker } from '#core/attempts/fold/follow-worker.ts';
 import { keptLimits, stepStart, type RingName } from '#core/attempts/fold/kept-limits.ts';
-import { givenUpKeptMs, sortEnds } from '#core/attempts/fold/late-ends.ts';
+import { abandonedRetentionMs, sortEnds } from '#core/attempts/fold/late-ends.ts';
 import { attemptName, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import type { SilenceVerdict } from '#core/attempts/fold/silent-worker.ts';
 import { addTally, emptyTally } from '#core/attempts/fold/tally.ts';
@@ -111,7 +111,7 @@ async function keepWorkers(
 ): Promise<void> {
   // An unknown worker may have been removed when its attempts were declared lost.
   const doubted = [...verdicts.keys()].filter((pod) => !known.has(pod) || known.get(pod)?.hasGivenUp === true);
-  const reading = doubted.map(async (pod) => [pod, await aggregation.kept.givenUpIn(pod)] as const);
+  const reading = doubted.map(async (pod) => [pod, await aggregation.kept.lostAttemptsIn(pod)] as const);
   const givenUp = new Map(await Promise.all(reading));
   for (const [pod, verdict] of verdicts) {
     keepWorker(aggregation, pod, verdict, givenUp.get(pod) ?? []);
@@ -125,8 +125,8 @@ function keepWorker(aggregation: Aggregation, pod: string, { worker, ended }: Si
   const { first, late, givenUp } = sortEnds(ended, before);
   for (const attempt of first) aggregation.ended.push(attempt);
   for (const attempt of late) aggregation.late.push(attempt);
-  for (const name of givenUp) writes.push(['SADD', kept.givenUpKeyOf(pod), name]);
-  if (givenUp.length > 0) writes.push(['PEXPIRE', kept.givenUpKeyOf(pod), givenUpKeptMs]);
+  for (const name of givenUp) writes.push(['SADD', kept.lostAttemptsKeyOf(pod), name]);
+  if (givenUp.length > 0) writes.push(['PEXPIRE', kept.lostAttemptsKeyOf(pod), abandonedRetentionMs]);
   const next = worker && { ...worker, hasGivenUp: before.length + givenUp.length > 0 ? true : undefined };
   const key = kept.keyOf('workers');
   writes.push(next === undefined ? ['HDEL', key, pod] : ['HSET', key, pod, JSON.stringify(next)]);

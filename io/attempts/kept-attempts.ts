@@ -58,12 +58,12 @@ export class KeptAttempts {
   }
 
   /** The key of the set of this pod's attempts that were declared lost. It outlives the worker's field in `workers`. */
-  givenUpKeyOf(pod: string): string {
+  lostAttemptsKeyOf(pod: string): string {
     return `${this.#start}given-up:${pod}`;
   }
 
-  givenUpIn(pod: string): Promise<readonly string[]> {
-    return answered(this.#client.smembers(this.givenUpKeyOf(pod)));
+  lostAttemptsIn(pod: string): Promise<readonly string[]> {
+    return answered(this.#client.smembers(this.lostAttemptsKeyOf(pod)));
   }
 
   /** Reads the given fields of a hash, or all of them. */

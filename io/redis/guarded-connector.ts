@@ -53,9 +53,9 @@ export function guardedConnector(guard: Guard = {}): NonNullable<RedisOptions['C
     readonly #options: RedisOptions;
 
     constructor(options: unknown) {
-      const given = options as RedisOptions & { readonly disconnectTimeout: number };
-      super(given.disconnectTimeout);
-      this.#options = given;
+      const redisOptions = options as RedisOptions & { readonly disconnectTimeout: number };
+      super(redisOptions.disconnectTimeout);
+      this.#options = redisOptions;
     }
 
     override connect(): Promise<AbstractConnector['stream']> {

@@ -53,8 +53,8 @@ export function sentinelConnector(optionsNow: () => SentinelConnectorOptions): N
   return class SentinelConnector extends AbstractConnector {
     #emit: Emit | undefined;
 
-    constructor(given: unknown) {
-      super((given as { readonly disconnectTimeout: number }).disconnectTimeout);
+    constructor(redisOptions: unknown) {
+      super((redisOptions as { readonly disconnectTimeout: number }).disconnectTimeout);
     }
 
     /** If there is no master, resolves to a closed socket, because a rejection would end the client permanently. */

@@ -18,7 +18,7 @@ const leaseMs = 10_000;
  */
 const reportAfterMs = 15_000;
 /** How long a worker and its node must both be unresponsive before the messages are requeued. */
-const givenUpAfterMs = 60_000;
+const requeueAfterMs = 60_000;
 const checkIntervalMs = 5_000;
 
 interface Watch {
@@ -99,7 +99,7 @@ async function examine(
 ): Promise<boolean> {
   const [{ uid = '', deletionTimestamp }, who, { sinceMs, sinceClockMs }] = [pod.metadata, podLocationOf(pod), watch];
   watch.lostSinceMs = isNodeLost(pod) ? (watch.lostSinceMs ?? timers.nowMs()) : undefined;
-  const atMs = givenUpAtMs(watch);
+  const atMs = requeueTimeOf(watch);
   if (atMs !== undefined && atMs <= timers.nowMs()) {
     await broker.keepEnds(uid, containerEndsOf(pod, true));
     const messages = await broker.takeBack(uid);
@@ -124,8 +124,8 @@ function takeOverRuns(taskIds: readonly string[], namespace: string, objectless:
 }
 
 /** When worker and node will both have been unresponsive for long enough. Undefined while the node responds. */
-function givenUpAtMs({ sinceMs, lostSinceMs }: Watch): number | undefined {
-  return lostSinceMs === undefined ? undefined : Math.max(sinceMs, lostSinceMs) + givenUpAfterMs;
+function requeueTimeOf({ sinceMs, lostSinceMs }: Watch): number | undefined {
+  return lostSinceMs === undefined ? undefined : Math.max(sinceMs, lostSinceMs) + requeueAfterMs;
 }
 
 function isAlike(before: SilentWorker | undefined, now: SilentWorker): boolean {

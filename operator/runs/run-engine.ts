@@ -7,7 +7,7 @@ import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { foundRun } from './recovery/found-run.ts';
 import { ClientRevokes } from './given-ids/client-revokes.ts';
-import { GivenIds } from './given-ids/given-ids.ts';
+import { ClientIdRegistry } from './given-ids/given-ids.ts';
 import { translatingPorts } from './given-ids/translating-ports.ts';
 import { StoreClock } from './ports/store-clock.ts';
 import { Listening } from './listening.ts';
@@ -73,7 +73,7 @@ export class RunEngine {
   readonly #narrowRunActivity = new NarrowRunActivity();
   /** The sent times of adopted runs that have not begun here yet, by UID. */
   readonly #sentTimes = new Map<string, SentTimes>();
-  readonly #givenIds = new GivenIds();
+  readonly #clientIds = new ClientIdRegistry();
   readonly #revokes: ClientRevokes;
   readonly #sharedCalls: SharedCalls;
   /**
@@ -84,7 +84,7 @@ export class RunEngine {
   #isClosed = false;
 
   constructor(plainPorts: RunPorts) {
-    const ports = translatingPorts(plainPorts, this.#givenIds);
+    const ports = translatingPorts(plainPorts, this.#clientIds);
     this.ports = ports;
     this.#revokes = new ClientRevokes(ports, () =>
       [...this.#byUid.values()].filter(({ stopped }) => stopped === undefined),
@@ -112,7 +112,7 @@ export class RunEngine {
 
   /** The id by which the engine knows the task that has this id on the wire. */
   encodedIdOf(id: string): string {
-    return this.#givenIds.encodedIdOf(id) ?? id;
+    return this.#clientIds.encodedIdOf(id) ?? id;
   }
 
   /** The current time on the clock of the runs' Redis. */
@@ -198,7 +198,7 @@ export class RunEngine {
       ...this.ports,
       ...shared,
       storeClock: this.#storeClock,
-      givenIds: this.#givenIds,
+      clientIds: this.#clientIds,
       sharedCalls: this.#sharedCalls,
     };
     this.#backpressure.assign(key.uid, settings.team ?? '');
@@ -282,7 +282,7 @@ export class RunEngine {
     // A pass that is in progress may still publish messages. They must be withdrawn as well.
     await driver.ended();
     await stopAll(outstandingOf(driver), this.ports);
-    if (driver.run.plan.sent !== undefined) await driver.run.givenEnds.storeAll();
+    if (driver.run.plan.sent !== undefined) await driver.run.clientIdResults.storeAll();
     await this.end(driver);
   }
 
@@ -309,7 +309,7 @@ export class RunEngine {
   /** Stops driving a run and leaves it in the store as it is. `begin` resumes it. */
   forget(driver: RunDriver): void {
     driver.close();
-    this.#givenIds.release(driver.run);
+    this.#clientIds.release(driver.run);
     this.#scheduledTasks.forget(driver);
     this.#byRun48.delete(driver.run.key.run48);
     this.#byUid.delete(driver.run.key.uid);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { limits } from '#core/base/limits.ts';
-import { givenListsTask, givenValuesHeader, givenValuesTask, markKey } from '#core/celery/large-value.ts';
+import { largeListsTask, referenceArgumentsHeader, largeValuesTask, markKey } from '#core/celery/large-value.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import {
   CANCELLED_LEASE_MS,
@@ -120,7 +120,7 @@ const constants: Readonly<Record<string, number | string>> = {
   IGNORED_HEADERS: ignoredHeaders.join(' '),
   ...{ BELL_BYTES: MAX_WAKE_LIST_LENGTH, CATCH_UP_MS, HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, MARK_LENGTH: markLength },
   ...{ FETCHED_BYTES: limits.fetchedBytes, DROPS_KEY: keys.drops, KEY_HEADER: keyHeader },
-  ...{ GIVEN_VALUES_TASK: givenValuesTask, GIVEN_LISTS_TASK: givenListsTask, GIVEN_VALUES_HEADER: givenValuesHeader },
+  ...{ GIVEN_VALUES_TASK: largeValuesTask, GIVEN_LISTS_TASK: largeListsTask, GIVEN_VALUES_HEADER: referenceArgumentsHeader },
   ...{ MESSAGES_A_CALL, REVOKED_MS, SCHEDULE_KEY: keys.schedule, MARKED_KEY: keys.marked, RULES_KEY: keys.traffic },
   ...{ LINES_KEY: keys.keyQueues('').slice(0, -1), LINED_QUEUES_KEY: keys.keyedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
   ...{ BELL_KEY: keys.wakeList(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },

@@ -49,7 +49,7 @@ export function releasedNames(): ReadonlyMap<string, readonly string[]> {
     ['Environment variables of the operator', namesIn(['operator'], asked)],
     ['Environment variables of the dashboard', namesIn(['dashboard/server'], asked)],
     ['Environment variables of the worker', namesIn(['worker-image'], asked)],
-    ['Environment variables that the operator gives to worker pods', namesIn(['operator/desired'], given)],
+    ['Environment variables that the operator gives to worker pods', namesIn(['operator/desired'], setVariablePattern)],
   ]);
 }
 
@@ -122,7 +122,7 @@ const attribute = /'((?:arpeggio|celery|error|k8s|messaging)\.[a-z_.]+)':/g;
 /** Matches the environment variables that a program reads, which are written in quotes. */
 const asked = /'(ARPEGGIO_[A-Z_]+)'/g;
 /** Matches the environment variables that are set on pods, which are written as the keys of an object. */
-const given = /\b(ARPEGGIO_[A-Z_]+):/g;
+const setVariablePattern = /\b(ARPEGGIO_[A-Z_]+):/g;
 
 function namesIn(folders: readonly string[], written: RegExp): readonly string[] {
   const patterns = folders.map((folder) => `${folder}/**/*.ts`);

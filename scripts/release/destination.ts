@@ -3,18 +3,18 @@
 import { parseImageName } from '../images/image-name.ts';
 import type { Release } from './release.ts';
 
-type Given = { readonly repository?: string | undefined; readonly registry?: string | undefined };
+type DestinationOptions = { readonly repository?: string | undefined; readonly registry?: string | undefined };
 
 /**
  * There is no default owner, because files that name somebody else's registry would install whatever is pushed there.
  */
-export function destinationOf(given: Given, env: NodeJS.ProcessEnv): Pick<Release, 'homepage' | 'registry'> {
-  const repository = given.repository ?? env['GITHUB_REPOSITORY'];
+export function destinationOf(options: DestinationOptions, env: NodeJS.ProcessEnv): Pick<Release, 'homepage' | 'registry'> {
+  const repository = options.repository ?? env['GITHUB_REPOSITORY'];
   if (repository === undefined)
     throw new Error('name the repository on GitHub that will publish the files: --repository OWNER/NAME');
   const owner = /^([\w-]+)\/[\w.-]+$/.exec(repository)?.[1];
   if (owner === undefined) throw new Error(`--repository is "${repository}"; write it as OWNER/NAME`);
-  const wanted = given.registry?.replace(/\/$/, '') ?? `ghcr.io/${owner.toLowerCase()}`;
+  const wanted = options.registry?.replace(/\/$/, '') ?? `ghcr.io/${owner.toLowerCase()}`;
   // Expand the name in full, so that Helm, cosign and the cluster's nodes all resolve it to the same registry.
   const { host, repository: path } = parseImageName(`${wanted}/operator`);
   return {

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { givenValuesHeader } from '#core/celery/large-value.ts';
+import { referenceArgumentsHeader } from '#core/celery/large-value.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { contentsOnRedis } from '#io/brokers/redis/redis-contents.ts';
@@ -109,7 +109,7 @@ describe('a search', () => {
 
   test('reads the name and the id of any client', async () => {
     const { client, list, waiting } = lab();
-    const headers = new Map([[givenValuesHeader, '["mark","merge"]' as JsonText]]);
+    const headers = new Map([[referenceArgumentsHeader, '["mark","merge"]' as JsonText]]);
     await client.lpush(
       list,
       textOf('a "b"\t', 'größe').replace('ö', String.raw`\u00f6`),

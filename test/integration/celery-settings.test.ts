@@ -83,10 +83,10 @@ test.concurrent.for([
     bytes: content.length,
     [largeValue.markKey]: 'm',
   };
-  const headers = { [keyHeader]: 'run-1/1/0', [largeValue.givenValuesHeader]: ['m', 'count'] };
+  const headers = { [keyHeader]: 'run-1/1/0', [largeValue.referenceArgumentsHeader]: ['m', 'count'] };
   await python(
     "app.conf.broker_transport_options = {'global_keyprefix': 'ml:'}",
-    `app.send_task('${largeValue.givenValuesTask}', [${JSON.stringify(reference)}], headers=${JSON.stringify(headers)})`,
+    `app.send_task('${largeValue.largeValuesTask}', [${JSON.stringify(reference)}], headers=${JSON.stringify(headers)})`,
   );
   await context.expect.poll(notes, patiently).toEqual(['list of 1000']);
 });

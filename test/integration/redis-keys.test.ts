@@ -36,7 +36,7 @@ let redis: Redis;
 let site: Site;
 const statuses = new Map<string, WorkflowStatus>();
 const uids = new Map<string, string>();
-const givenIds: string[] = [];
+const clientIds: string[] = [];
 const ignoredId = randomUUID();
 const foreignUid = randomUUID();
 
@@ -64,8 +64,8 @@ async function run(name: string, spec: object): Promise<void> {
 }
 
 function signature(task: string, argument: unknown) {
-  givenIds.push(randomUUID());
-  return { task, args: [argument], immutable: true, options: { task_id: givenIds.at(-1) } };
+  clientIds.push(randomUUID());
+  return { task, args: [argument], immutable: true, options: { task_id: clientIds.at(-1) } };
 }
 
 async function sendCanvas(name: string, last: string, queue: string, kind: 'small' | 'usual'): Promise<string> {
@@ -210,5 +210,5 @@ test('when all objects are deleted, every key that is left is known and expires 
 
   expect([await resultsOf('sent'), await resultsOf('taken-over')]).toEqual([[], []]);
   expect(await redis.ttl('arp:dead:limited')).toBeGreaterThan(89 * 86_400);
-  expect(await redis.exists(givenIds.map((id) => `celery-task-meta-${id}`))).toBe(givenIds.length);
+  expect(await redis.exists(clientIds.map((id) => `celery-task-meta-${id}`))).toBe(clientIds.length);
 });

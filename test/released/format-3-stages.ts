@@ -86,7 +86,7 @@ export async function objectlessRuns(lab: ConnectionLab, commit: string): Promis
 }
 
 /** The released `arpeggio_celery` sends two chains with given ids: one task has ended, one waits, one is not sent. */
-export async function givenIds(lab: ConnectionLab, commit: string): Promise<void> {
+export async function clientIds(lab: ConnectionLab, commit: string): Promise<void> {
   const source = `${importOfWheel(commit)}
 from celery import chain
 arpeggio_celery.install(app, fallback=False)

@@ -30,7 +30,7 @@ async function reachStages(lab: ConnectionLab, parts: ReleasedParts, commit: str
   await lab.serve('arpeggio', 'default', 'pod-of-default');
   const [pod] = await Promise.all([serveAsPod(lab, 'gpu'), lab.serve('volume', 'volume', 'pod-of-volume')]);
   await stages.dividedLease(lab);
-  await Promise.all([stages.objectlessRuns(lab, commit), stages.givenIds(lab, commit), stages.templates(lab)]);
+  await Promise.all([stages.objectlessRuns(lab, commit), stages.clientIds(lab, commit), stages.templates(lab)]);
   await Promise.all([stages.cache(lab), stages.elements(lab), stages.startAhead(lab), stages.attemptsAndCosts(lab)]);
   await Promise.all([stages.replacements(lab), stages.beat(lab, parts.BeatLab)]);
   await stages.untilKey(lab, 'arpeggio', 'arp:trend:*');

@@ -2,7 +2,7 @@ import { inflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
-import { givenStepsOf } from '#cli/kubectl/logs/given-steps.ts';
+import { stepsByClientId } from '#cli/kubectl/logs/given-steps.ts';
 import { readCanvas } from '#operator/controllers/canvas/read-canvas.ts';
 import { outlined, plannedWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import { canvasFacts, chain, chord, group, runMessage, sig, workflowOf } from '../support/sent-canvas.ts';
@@ -63,7 +63,7 @@ test('a task gets its arguments and the given text, and all else is shown', asyn
   expect(workflow.spec).toMatchObject({
     chain: [{ args: ['ann'], kwargs: { '(not shown)': true } }, { args: ['plain'] }],
   });
-  expect([...givenStepsOf(workflow)]).toEqual([['first', 1]]);
+  expect([...stepsByClientId(workflow)]).toEqual([['first', 1]]);
   const [first = '', next = ''] = await rawMessagesOf(planOfSent(workflow, apart));
   const { body, headers } = JSON.parse(first) as { body: string; headers: object };
   expect(atob(body)).toContain(`["ann"],{"password":"${secret}"}`);

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { goesToStore, joinHeader, joinOf } from '#core/celery/join-header.ts';
-import { givenValuesHeader, markKey, referenceText, valuesInHeader } from '#core/celery/large-value.ts';
+import { referenceArgumentsHeader, markKey, referenceText, valuesInHeader } from '#core/celery/large-value.ts';
 import { resolvedText } from '#core/celery/list-parts.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
@@ -57,7 +57,7 @@ export class JoiningWorld extends RunWorld {
   }
 
   async #given({ headers, argsText, kwargsText }: TaskMessage): Promise<unknown[]> {
-    const [mark] = JSON.parse(headers.get(givenValuesHeader) ?? '[]') as string[];
+    const [mark] = JSON.parse(headers.get(referenceArgumentsHeader) ?? '[]') as string[];
     const kept = `[${argsText},${kwargsText}]`.replaceAll(`{"${markKey}":"${mark}",`, '{\t') as JsonText;
     const text = await resolvedText(kept, {
       kept: async (fields) => (await this.#books.kept(runOf(headers), fields)).map(found),

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
-import { givenListsTask } from '#core/celery/large-value.ts';
+import { largeListsTask } from '#core/celery/large-value.ts';
 import { RunsMemory } from '#operator/runs/memory/runs-memory.ts';
 import { leavingStore } from '../../tools/simulation/leaving-store.ts';
 import { settle } from '../support/hand-clock.ts';
@@ -97,8 +97,8 @@ describe('with a value store, a task gets a list that is too long for a message'
     const { world, driver } = await begun({ chain: [map(12), reduce] });
     await world.work(12);
     const { id, raw } = world.take();
-    expect((JSON.parse(raw) as { headers: { task: string } }).headers.task).toBe(givenListsTask);
-    const result = { exc_type: 'NotRegistered', exc_message: [givenListsTask], exc_module: 'celery.exceptions' };
+    expect((JSON.parse(raw) as { headers: { task: string } }).headers.task).toBe(largeListsTask);
+    const result = { exc_type: 'NotRegistered', exc_message: [largeListsTask], exc_module: 'celery.exceptions' };
     await world.results.store([{ id, text: JSON.stringify({ status: 'FAILURE', result, task_id: id }) }]);
     await settle();
     expect((await seen(world, driver)).message).toMatch(/ValueUnavailable: .*too long for a message.*0\.4\.0/);

@@ -33,8 +33,8 @@ export interface CarryPorts {
  * ChordError under the handler's id, which shows that they were called. Unlike Celery, it never runs the task again
  * when the result store says that the task succeeded.
  */
-export async function carry(delivery: Delivery, message: TaskMessage, given: CarryPorts): Promise<void> {
-  const { settler, context, ports } = given;
+export async function carry(delivery: Delivery, message: TaskMessage, deps: CarryPorts): Promise<void> {
+  const { settler, context, ports } = deps;
   const carrier = decodeCarrier(message.argsText);
   if (!carrier.ok) {
     const deadLetter = { reason: carrier.error.code, message: carrier.error.message };
@@ -48,7 +48,7 @@ export async function carry(delivery: Delivery, message: TaskMessage, given: Car
   for (const errback of here) {
     const argsText = errbackArgs(errback, asFailed, raised, context);
     const call = { ...message, id: context.newId(), task: errback.task, argsText, kwargsText: errback.kwargsText };
-    const outcome = await given.run(call);
+    const outcome = await deps.run(call);
     if (outcome === undefined) return;
     if (outcome.kind === 'Revoked')
       return settler.settle(settlementOf(delivery, revokedHandler(carrier.value, context)));

@@ -112,8 +112,8 @@ export class InHand {
     void this.#hold(delivery, this.#toTheBack(delivery, delivery.text));
   }
 
-  #toTheBack({ queue, tag, isLined }: Delivery, given: string): Promise<void> {
-    const text = isLined === true ? markYielded(given, tag) : given;
+  #toTheBack({ queue, tag, isLined }: Delivery, originalText: string): Promise<void> {
+    const text = isLined === true ? markYielded(originalText, tag) : originalText;
     const publications = [{ queue, priority: messagePriority(text), text }];
     return this.#settler.settle({ publications, results: [], deadLetters: [], tag });
   }
@@ -202,10 +202,10 @@ export class InHand {
 
   async #endUnrun(delivery: Delivery, received: Begun & { todo: 'End' }, beganMs: number): Promise<void> {
     const { ports, runs } = this.#options;
-    const { message, outcome: given, mergedInto } = received;
+    const { message, outcome: decidedOutcome, mergedInto } = received;
     this.#attemptEvents?.began(delivery, message, mergedInto);
-    const outcome = await (mergedInto === undefined ? explainLoss(message, given, ports) : runs.adopt(message, given));
-    const isLogged = mergedInto !== undefined && outcome === given;
+    const outcome = await (mergedInto === undefined ? explainLoss(message, decidedOutcome, ports) : runs.adopt(message, decidedOutcome));
+    const isLogged = mergedInto !== undefined && outcome === decidedOutcome;
     await this.#end(delivery, message, { outcome, beganMs, isLogged, mergedInto });
   }
 

@@ -47,7 +47,7 @@ export class InlineRunner implements CallRunner {
       abandon: () => undefined,
       leave: this.#leave,
       askForValues: support.askForValues,
-      hasValues: (given) => support.hasValues?.(given),
+      hasValues: (args) => support.hasValues?.(args),
     };
     const ended = this.#withinTrace(call.request, () => runCall(this.#registry, call, host));
     this.#running += 1;

@@ -3,7 +3,7 @@
 // or whose message was lost.
 import { ChurnMap } from '#core/base/churn-map.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
-import { givenValuesHeader } from '#core/celery/large-value.ts';
+import { referenceArgumentsHeader } from '#core/celery/large-value.ts';
 import { decodeMapCall } from '#core/celery/map-call.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { mostDeathsHeader, type TaskMessage } from '#core/celery/task-message.ts';
@@ -187,7 +187,7 @@ export class TaskRuns {
     const { message } = running;
     const { log, logs } = this.#ports;
     return {
-      begin: () => (message.headers.has(givenValuesHeader) ? undefined : running.begin()),
+      begin: () => (message.headers.has(referenceArgumentsHeader) ? undefined : running.begin()),
       hasValues: () => running.begin(),
       askForValues: (question) => this.#values.answer(message, question),
       updateState: async (state, metaText) => {

@@ -94,10 +94,10 @@ export class ThreadRunner implements CallRunner {
     return !this.#ending.haveAllEnded;
   }
 
-  run(call: TaskCall, given: CallSupport): Promise<Outcome> {
+  run(call: TaskCall, originalSupport: CallSupport): Promise<Outcome> {
     // A child process cannot write to the journal, so its output is journaled here. What it writes after the end of its
     // call does not get here.
-    const support = this.#options.ownProcess === true ? withJournal(given, call, () => false) : given;
+    const support = this.#options.ownProcess === true ? withJournal(originalSupport, call, () => false) : originalSupport;
     return new Promise((end) => {
       this.#waiting.push({ call, support, end });
       this.#dispatchSoon();

@@ -53,9 +53,9 @@ export class TaskWorker implements ControlledWorker {
   #slotFree: (() => void) | undefined;
   #loop: Promise<void> | undefined;
 
-  constructor(given: WorkerPorts, settings: WorkerSettings) {
-    this.#infos = new Map(given.tasks);
-    const ports = { ...given, tasks: this.#infos };
+  constructor(dependencies: WorkerPorts, settings: WorkerSettings) {
+    this.#infos = new Map(dependencies.tasks);
+    const ports = { ...dependencies, tasks: this.#infos };
     this.#ports = ports;
     this.settings = settings;
     this.queues = new ServedQueues(ports, settings.queues);

@@ -84,5 +84,5 @@ export interface CallHost {
   leave(error: LeftError): void;
   readonly askForValues?: AskForValues | undefined;
   /** Reports that the large values in the arguments have been fetched, and that the task's code starts. */
-  hasValues?(given: CallArguments): void;
+  hasValues?(args: CallArguments): void;
 }

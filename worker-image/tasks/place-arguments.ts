@@ -29,27 +29,27 @@ export function bindArguments(args: readonly unknown[], named: Named, parameters
 }
 
 /** Whether every parameter is given by its position, and none of these names is a parameter. */
-function hasAll(parameters: readonly Parameter[], given: number, names: readonly string[]): boolean {
-  return given >= parameters.length && parameters.every(({ name }) => name === undefined || !names.includes(name));
+function hasAll(parameters: readonly Parameter[], positionalCount: number, names: readonly string[]): boolean {
+  return positionalCount >= parameters.length && parameters.every(({ name }) => name === undefined || !names.includes(name));
 }
 
 /** The next parameter if it surely takes options, otherwise the last one if that does. */
-function optionsIndexOf(parameters: readonly Parameter[], given: number): number | undefined {
+function optionsIndexOf(parameters: readonly Parameter[], positionalCount: number): number | undefined {
   const last = parameters.length - 1;
-  if (parameters[given]?.takesOptions === 'Surely') return given;
+  if (parameters[positionalCount]?.takesOptions === 'Surely') return positionalCount;
   if (parameters[last]?.takesOptions !== 'Surely') return undefined;
-  return parameters[last].isRest ? Math.max(last, given) : last;
+  return parameters[last].isRest ? Math.max(last, positionalCount) : last;
 }
 
 /** The next parameter, if it may take options and no other argument is missing. */
-function likelyOptionsIndexOf(parameters: readonly Parameter[], given: number, names: readonly string[]): number | undefined {
-  const isLast = parameters.slice(given + 1).every(({ isOptional }) => isOptional);
+function likelyOptionsIndexOf(parameters: readonly Parameter[], positionalCount: number, names: readonly string[]): number | undefined {
+  const isLast = parameters.slice(positionalCount + 1).every(({ isOptional }) => isOptional);
   const isTaken = parameters.some(({ name }) => name !== undefined && names.includes(name));
-  return parameters[given]?.takesOptions === 'Perhaps' && isLast && !isTaken ? given : undefined;
+  return parameters[positionalCount]?.takesOptions === 'Perhaps' && isLast && !isTaken ? positionalCount : undefined;
 }
 
-function whyNot(names: readonly string[], parameters: readonly Parameter[], given: number): string {
-  const twice = parameters.slice(0, given).find(({ name }) => name !== undefined && names.includes(name));
+function whyNot(names: readonly string[], parameters: readonly Parameter[], positionalCount: number): string {
+  const twice = parameters.slice(0, positionalCount).find(({ name }) => name !== undefined && names.includes(name));
   if (twice !== undefined) return `the argument ${twice.name} is given twice: by its place and by its name`;
   const there = parameters.flatMap(({ name }) => name ?? []);
   const list = there.length === 0 ? 'there are none' : `there are ${there.join(', ')}`;

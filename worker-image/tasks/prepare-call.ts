@@ -1,7 +1,7 @@
 // Resolves a task's arguments before its code starts: fetches the large values that they refer to, and creates async
 // iterators for lists that are streamed.
 import { binaryHeader } from '#core/celery/binary-value.ts';
-import { givenValuesHeader } from '#core/celery/large-value.ts';
+import { referenceArgumentsHeader } from '#core/celery/large-value.ts';
 import { streamHeader } from '#core/celery/streamed-arguments.ts';
 import type { CallArguments, CallHost, TaskCall } from './call.ts';
 import { TensorWriter } from './tensors.ts';
@@ -21,12 +21,12 @@ const nobody: AskForValues = () => Promise.resolve({ kind: 'Unavailable', messag
 
 /** Whether the call may have references, iterators or a binary result. The messages of all these have this header. */
 export function needsPreparing({ request }: TaskCall): boolean {
-  return request.headers[givenValuesHeader] !== undefined;
+  return request.headers[referenceArgumentsHeader] !== undefined;
 }
 
 /** Fetches the values that the arguments refer to. Throws `ValueUnavailable`. */
 export async function prepareCall(call: TaskCall, host: CallHost): Promise<PreparedCall & { given: CallArguments }> {
-  const { [givenValuesHeader]: marked, [streamHeader]: places, [binaryHeader]: binary } = call.request.headers;
+  const { [referenceArgumentsHeader]: marked, [streamHeader]: places, [binaryHeader]: binary } = call.request.headers;
   const reader = new ValueReader(String((marked as readonly unknown[])[0]), host.askForValues ?? nobody);
   const streamed = new Set<unknown>(Array.isArray(places) ? places : []);
   const args: unknown[][] = [];

@@ -44,32 +44,32 @@ export class ValueReader {
     this.#ask = ask;
   }
 
-  async whole(given: unknown): Promise<unknown> {
-    if (!this.#hasReference(given)) return given;
-    if (this.#isReference(given)) return (await this.list([given]))[0];
-    if (Array.isArray(given)) return this.list(given);
+  async whole(input: unknown): Promise<unknown> {
+    if (!this.#hasReference(input)) return input;
+    if (this.#isReference(input)) return (await this.list([input]))[0];
+    if (Array.isArray(input)) return this.list(input);
     const entries: [string, unknown][] = [];
-    for (const [key, each] of Object.entries(given as object)) entries.push([key, await this.whole(each)]);
+    for (const [key, each] of Object.entries(input as object)) entries.push([key, await this.whole(each)]);
     return Object.fromEntries(entries);
   }
 
-  async list(given: readonly unknown[]): Promise<unknown[]> {
+  async list(input: readonly unknown[]): Promise<unknown[]> {
     const items: unknown[] = [];
-    for await (const item of this.#items(given, Infinity)) items.push(item);
+    for await (const item of this.#items(input, Infinity)) items.push(item);
     return items;
   }
 
   /** A list becomes an async iterator, which reads only a little ahead. Any other value is resolved completely. */
-  async streamed(given: unknown): Promise<unknown> {
-    if (Array.isArray(given)) return this.#items(given, listReading.aheadBytes);
-    const value = await this.whole(given);
+  async streamed(input: unknown): Promise<unknown> {
+    if (Array.isArray(input)) return this.#items(input, listReading.aheadBytes);
+    const value = await this.whole(input);
     return isList(value) ? oneByOne(value) : value;
   }
 
   /** Reads the parts in batches. An object that several parts of a batch refer to is fetched and decoded once. */
-  async *#items(given: readonly unknown[], batchBytes: number): AsyncGenerator {
+  async *#items(input: readonly unknown[], batchBytes: number): AsyncGenerator {
     let [batch, bytes]: [unknown[], number] = [[], 0];
-    for (const entry of given)
+    for (const entry of input)
       for (const part of await this.#partsOf(entry)) {
         batch.push(part.entry);
         bytes += part.bytes;

@@ -27,10 +27,10 @@ export interface InitOptions {
   readonly timeoutMs: number;
 }
 
-type Given = Pick<Call, 'words' | 'options'>;
+type Arguments = Pick<Call, 'words' | 'options'>;
 
 /** Throws `Unusable`. */
-export function readInitOptions(call: Given): InitOptions {
+export function readInitOptions(call: Arguments): InitOptions {
   const [image, ...others] = call.words;
   const app = textOption(call, 'app');
   if (image === undefined || others.length > 0 || app === undefined)
@@ -62,7 +62,7 @@ function poolNameOf(given: string | undefined, app: string): string {
   throw new Unusable(`--name ${given} is no name of a pool; write at most 40 small letters, digits and -`);
 }
 
-function podFieldsOf(call: Given, image: string): PodFields {
+function podFieldsOf(call: Arguments, image: string): PodFields {
   const each = <T>(name: string, read: (text: string, at: number) => T): T[] | undefined =>
     (call.options[name] as readonly string[] | undefined)?.map(read);
   const user = textOption(call, 'runAsUser');

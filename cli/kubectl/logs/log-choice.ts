@@ -6,7 +6,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { isSet, type Call } from '../call.ts';
 import { taskPages, type WorkflowTask } from '../runs/read-run.ts';
 import { isCalled, noSuchStep, stepTasks } from '../runs/step-tasks.ts';
-import { givenStepsOf } from './given-steps.ts';
+import { stepsByClientId } from './given-steps.ts';
 import { stepOf, type WantedTasks } from './task-lines.ts';
 
 /** The fields of a run's task that `logs` needs. */
@@ -40,7 +40,7 @@ export async function choiceOf(call: Call, workflow: Workflow, step: string | un
   const paths = new Map(known.map((task) => [task.step, task.path]));
   const ids = tasks.flatMap(({ taskId }) => (taskId === undefined ? [] : [taskId]));
   const wanted: WantedTasks = {
-    given: givenIn(workflow, known),
+    given: clientIdStepsOf(workflow, known),
     run: workflow.status?.run ?? run48Of(workflow.metadata.uid),
     ...(step === undefined ? {} : { steps: new Set(paths.keys()) }),
     ...(onlyFailed ? { ids: new Set(ids) } : {}),
@@ -54,8 +54,8 @@ export async function choiceOf(call: Call, workflow: Workflow, step: string | un
  * Maps client ids to steps. Tasks that have started report their client id themselves, which also works if the canvas
  * is too large to be in its Workflow.
  */
-function givenIn(workflow: Workflow, tasks: readonly LoggedTask[]): WantedTasks['given'] {
-  const given = givenStepsOf(workflow);
+function clientIdStepsOf(workflow: Workflow, tasks: readonly LoggedTask[]): WantedTasks['given'] {
+  const given = stepsByClientId(workflow);
   for (const { taskId, step } of tasks)
     if (taskId !== undefined && decodeTaskId(taskId) === undefined) given.set(taskId, step);
   return given.size === 0 ? undefined : given;

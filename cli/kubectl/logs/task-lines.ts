@@ -64,14 +64,14 @@ export class TaskLogParser {
     const space = line.indexOf(' ');
     const [at, text] = space === -1 ? ['', line] : [line.slice(0, space), line.slice(space + 1)];
     const continues = !beginsMessage(text);
-    const taskId = this.#givenIdIn(text) ?? this.#anyId.exec(text)?.[0] ?? (continues ? this.#open : undefined);
+    const taskId = this.#clientIdIn(text) ?? this.#anyId.exec(text)?.[0] ?? (continues ? this.#open : undefined);
     // A JSON line is a complete message. Plain text after it, as from `console.log`, may belong to any task.
     this.#open = text.startsWith('{') ? undefined : taskId;
     if (!this.#wants(taskId)) return undefined;
     return { at, pod: this.#pod, ...(taskId === undefined ? {} : { taskId }), entry: entryOf(text, this.#pod) };
   }
 
-  #givenIdIn(text: string): string | undefined {
+  #clientIdIn(text: string): string | undefined {
     const { given } = this.#wanted;
     if (given === undefined) return undefined;
     const candidates = [...text.matchAll(clientIdPattern)].map(([whole, inBrackets, inJson]) => inBrackets ?? inJson ?? whole);

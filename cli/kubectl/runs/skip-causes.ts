@@ -28,7 +28,7 @@ function causeInRun(seen: SeenElements): string {
     : passedOver;
 }
 
-const whyGivenUp = [
+const abortExplanations = [
   ['TooManyFailures', 'more failed than maxFailures allows'],
   ['ResultTooLarge', 'the results around it were too large already'],
 ] as const;
@@ -39,7 +39,7 @@ function causeWithin({ path }: GraphElement, { role }: GraphElement, seen: SeenE
   if (handlerRoles.has(role)) return 'it was not called';
   if (around === undefined || around.state === 'Skipped') return undefined;
   if (around.state === 'PassedOver') return passedOver;
-  const givenUp = whyGivenUp.find(([type]) => around.error?.startsWith(type) === true);
-  if (givenUp !== undefined) return givenUp[1];
+  const abort = abortExplanations.find(([type]) => around.error?.startsWith(type) === true);
+  if (abort !== undefined) return abort[1];
   return role === 'each' && hadNoMembers(around) ? 'the map around it had no items' : undefined;
 }

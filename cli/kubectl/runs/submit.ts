@@ -20,7 +20,7 @@ import { findWorkflow, onlyWord } from '../objects.ts';
 import { outcomes } from '../outcome.ts';
 import { formatOf, printObjects } from '../print-objects.ts';
 import { isStaying, stayWithRun } from './stay-with-run.ts';
-import { givenValues, specWithValues, templateNamedBy } from './template-runs.ts';
+import { parameterArguments, specWithValues, templateNamedBy } from './template-runs.ts';
 
 interface Draft {
   readonly metadata: Readonly<Record<string, unknown>> & { readonly name?: string };
@@ -54,7 +54,7 @@ async function draftOfFile(call: Call, file: string): Promise<Draft | undefined>
     showFindings(errorsExplained(said), call.terminal);
     return undefined;
   }
-  const choice = { file, name: textOption(call, 'name'), option: '--name ', parameters: givenValues(call) };
+  const choice = { file, name: textOption(call, 'name'), option: '--name ', parameters: parameterArguments(call) };
   const manifest = chooseManifest(checked, choice);
   const others = manifests.length - checked.workflows.length - checked.calls.length;
   if (others > 0)

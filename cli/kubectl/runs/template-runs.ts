@@ -24,7 +24,7 @@ export function templateNamedBy(word: string): string | undefined {
 }
 
 /** Returns the `NAME=VALUE` text of each `-p` option. */
-export function givenValues({ options }: Call): readonly string[] {
+export function parameterArguments({ options }: Call): readonly string[] {
   return (options['parameter'] ?? []) as readonly string[];
 }
 
@@ -39,14 +39,14 @@ export async function specWithValues(
 ): Promise<unknown> {
   const reference = unresolvedTemplateOf(spec);
   if (reference === undefined) {
-    refuseValues(givenValues(call), title);
+    refuseValues(parameterArguments(call), title);
     return spec;
   }
   const { client } = call.cluster;
   const { name } = reference;
   const template = await readObject<WorkflowTemplate>(client, resources.workflowTemplates, { namespace, name });
   if (template === undefined) throw new Unusable(await missing(call, { namespace, name }));
-  return withValues(template, spec as TemplateCall, givenValues(call)).call;
+  return withValues(template, spec as TemplateCall, parameterArguments(call)).call;
 }
 
 async function missing(

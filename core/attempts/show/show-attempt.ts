@@ -20,11 +20,11 @@ export function showRunning(attempt: BegunAttempt, at: AttemptPod, namespace: st
  * Matches the errors of a task that is failed because earlier workers died with it. The worker that reports such an
  * error has not run the task.
  */
-const givenUpUnrun = /^PoisonMessage\(.*died while they ran|^WorkerLostError\(.*the worker that had it before/;
+const failedWithoutRunning = /^PoisonMessage\(.*died while they ran|^WorkerLostError\(.*the worker that had it before/;
 
 export function showEnded(attempt: EndedAttempt, namespace: string): TaskAttempt {
   const { at, state, beganAtMs, endedAtMs, error, untilMs, mergedInto } = attempt;
-  const isTimed = !['Lost', 'Unknown', 'Merged'].includes(state) && !givenUpUnrun.test(error ?? '');
+  const isTimed = !['Lost', 'Unknown', 'Merged'].includes(state) && !failedWithoutRunning.test(error ?? '');
   const runSeconds = isTimed ? secondsOf(endedAtMs - beganAtMs) : undefined;
   return {
     ...{ ...showBegun(attempt, at, namespace), state, endTime: timeOf(endedAtMs) },

@@ -28,12 +28,12 @@ export interface TaskSelection {
  * with a message for the user.
  */
 export function taskSelectionOf(
-  given: readonly Requirement[],
+  requirements: readonly Requirement[],
   known: readonly string[],
   nowMs: number,
 ): Result<TaskSelection, string> {
   const keys = [...known, 'metadata.name', 'metadata.namespace'];
-  const all = given.map((each) => ({ ...each, values: each.values.map(decoded) }));
+  const all = requirements.map((each) => ({ ...each, values: each.values.map(decoded) }));
   const unknown = all.find(({ key }) => !keys.includes(key));
   if (unknown !== undefined) return fail(`there is no field ${unknown.key} to select by: ${keys.join(', ')}`);
   const about = (key: string): readonly Requirement[] => all.filter((each) => each.key === key);

@@ -10,7 +10,7 @@ import { briefFailure, decodeFailure, encodeFailure, engineFailure, isOfEngine }
 import { checkedBatch } from './batch-result.ts';
 import { beginMaps, type BeginContext } from './begin-maps.ts';
 import { clearedByTask } from './cleared-by-task.ts';
-import { givenUpRecord } from './give-up.ts';
+import { abortRecord } from './give-up.ts';
 import { judgeOf, type RunFacts } from './judge-conditions.ts';
 import type { Observation } from './observation.ts';
 import { overflowRecord, longListBy, type LongList } from './overflow.ts';
@@ -111,7 +111,7 @@ function giveUp(draft: Draft, plan: Plan, evaluation: Evaluation, nowTicks: numb
   if (plan.hasFailureBounds !== true) return stopOverflows(draft, plan, evaluation, nowTicks);
   const changes = evaluation.changes.filter((change) => change.to === 'GivenUp');
   for (const { excess } of changes)
-    write(draft, givenUpRecord({ plan, state: draft.state, evaluation }, excess, nowTicks));
+    write(draft, abortRecord({ plan, state: draft.state, evaluation }, excess, nowTicks));
   return changes.length > 0 || stopOverflows(draft, plan, evaluation, nowTicks);
 }
 

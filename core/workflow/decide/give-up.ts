@@ -13,7 +13,7 @@ import type { Recorded } from '../state/advance.ts';
 import { membersAt } from '../state/begun-map.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { encodeFailure, engineFailure, readFailure } from '../state/failure.ts';
-import { givenUpSlot } from '../state/given-up.ts';
+import { abortedSlot } from '../state/given-up.ts';
 import { slotOf } from '../state/layout.ts';
 
 type View = Pick<RunView, 'plan' | 'state' | 'evaluation'>;
@@ -22,7 +22,7 @@ type View = Pick<RunView, 'plan' | 'state' | 'evaluation'>;
  * Returns the record for the slot of the aborting element. Its message quotes the error of the first member that
  * failed.
  */
-export function givenUpRecord(view: View, excess: Excess, nowTicks: number): Recorded {
+export function abortRecord(view: View, excess: Excess, nowTicks: number): Recorded {
   const { plan, state } = view;
   const step = stepAt(plan, excess.step);
   const first = failedWithin(view, firstFailed(view, step, excess));
@@ -31,7 +31,7 @@ export function givenUpRecord(view: View, excess: Excess, nowTicks: number): Rec
   const quoted = message === '' ? '' : `: ${cutText(message, limits.shownErrorCharacters)}`;
   const failure = engineFailure('TooManyFailures', `${step.path}: ${excessText(step, excess)}; ${cause}`, quoted);
   const at = slotOf(plan, state.maps, excess.step, excess.member);
-  return { at, slot: givenUpSlot(failedAs(step), nowTicks), keep: encodeFailure(failure) };
+  return { at, slot: abortedSlot(failedAs(step), nowTicks), keep: encodeFailure(failure) };
 }
 
 function excessText(step: PlanStep, { failed, members, items }: Excess): string {

@@ -6,7 +6,7 @@ import { decodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { isLongerThan, utf8Length } from '#core/base/utf8-length.ts';
-import { givenListsTask, givenValuesTask, keptResult } from '#core/celery/large-value.ts';
+import { largeListsTask, largeValuesTask, keptResult } from '#core/celery/large-value.ts';
 import type { StoredResult } from '#core/celery/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { cutFailure, engineFailure, type Failure } from '../state/failure.ts';
@@ -109,8 +109,8 @@ function countOf(text: string | undefined): number | undefined {
 
 function failureOf(stored: StoredResult): Failure {
   const unknown = stored.excType === 'NotRegistered' ? (stored.excMessageText ?? '') : '';
-  if (unknown.includes(givenValuesTask)) return engineFailure('ValueUnavailable', cannotResolve);
-  if (unknown.includes(givenListsTask)) return engineFailure('ValueUnavailable', cannotReadLists);
+  if (unknown.includes(largeValuesTask)) return engineFailure('ValueUnavailable', cannotResolve);
+  if (unknown.includes(largeListsTask)) return engineFailure('ValueUnavailable', cannotReadLists);
   const traceback = stored.traceback === null ? nullText : stringifyJson(stored.traceback);
   return cutFailure({ exc: stored.resultText, traceback, worker: workerOf(stored) });
 }

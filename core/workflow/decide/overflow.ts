@@ -12,7 +12,7 @@ import type { Recorded } from '../state/advance.ts';
 import { membersAt } from '../state/begun-map.ts';
 import { stepMemberOfSlot, type StepMember } from '../state/expanded-map.ts';
 import { encodeFailure, engineFailure } from '../state/failure.ts';
-import { givenUpSlot, isCalledOff } from '../state/given-up.ts';
+import { abortedSlot, isCalledOff } from '../state/given-up.ts';
 import { slotCount, slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
@@ -92,7 +92,7 @@ export function overflowRecord(view: View, { join, member, at }: LongList, nowTi
   const size = `its results have ${length} bytes so far, and ${stepAt(plan, join.taker).path} can get ${capacity}`;
   const wayOut = join.isWhole ? `${wayToStore}, or ${wayToRaise('listBytes')}` : wayToStore;
   const keep = encodeFailure(engineFailure('ResultTooLarge', `${list.path}: ${size}; ${wayOut}`));
-  return { at, slot: givenUpSlot(failedAs(list), nowTicks), keep };
+  return { at, slot: abortedSlot(failedAs(list), nowTicks), keep };
 }
 
 function isUnderWay({ plan, state, evaluation }: View, list: PlanStep, member: number): boolean {

@@ -18,8 +18,8 @@ import {
 } from './element-state.ts';
 import { admissionOfErrbacks } from './errback-admission.ts';
 import type { Evaluation, EvaluationContext } from './evaluation.ts';
-import { countedState, exceedsInGroup, stateAsParent, stoppedState, visitGivenUp } from './failure-bound.ts';
-import { hasGivenUp } from '../state/given-up.ts';
+import { countedState, exceedsInGroup, stateAsParent, stoppedState, visitAborted } from './failure-bound.ts';
+import { hasAborted } from '../state/given-up.ts';
 import { slotCount } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
@@ -90,7 +90,7 @@ function visitAdmitted(walk: Walk, step: PlanStep, spot: Spot, admission: Admiss
   if (step.kind === 'Task') {
     if (own !== 'Waiting') return visitTask(walk, step, at, admission);
   } else if (hasEnded(own)) {
-    if (hasGivenUp(walk.state.slots, at)) return visitGivenUp(walk, step, () => visitElement(walk, step, spot, 'Open'));
+    if (hasAborted(walk.state.slots, at)) return visitAborted(walk, step, () => visitElement(walk, step, spot, 'Open'));
     skipAll(walk, step, spot);
     return endedState(own);
   }

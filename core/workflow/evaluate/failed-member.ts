@@ -8,7 +8,7 @@ import type { Evaluation } from './evaluation.ts';
 import type { RunView } from './run-view.ts';
 import { membersAt } from '../state/begun-map.ts';
 import { decodeFailure, engineFailure, isOfEngine, readError, type Failure } from '../state/failure.ts';
-import { hasGivenUp } from '../state/given-up.ts';
+import { hasAborted } from '../state/given-up.ts';
 import { slotOf } from '../state/layout.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
 import type { StepMember } from '../state/expanded-map.ts';
@@ -85,14 +85,14 @@ export function failureAt({ plan, state }: Pick<RunView, 'plan' | 'state'>, { st
   if (kept !== undefined && slotStateAt(state.slots, slot) !== 'Succeeded') return decodeFailure(kept);
   const element = stepAt(plan, step);
   // The original failure can be missing, because a checkpoint does not store it.
-  if (element.kind !== 'Task' && hasGivenUp(state.slots, slot)) return whyGivenUp(element);
+  if (element.kind !== 'Task' && hasAborted(state.slots, slot)) return genericAbortFailure(element);
   return {
     exc: stringifyJson({ exc_type: 'TaskRevokedError', exc_message: ['cancelled'], exc_module: 'celery.exceptions' }),
     traceback: nullText,
   };
 }
 
-function whyGivenUp(element: PlanStep): Failure {
+function genericAbortFailure(element: PlanStep): Failure {
   return maxFailuresOf(element) === undefined
     ? engineFailure('ResultTooLarge', `${element.path}: its results are more than a later step can get; ${wayToStore}`)
     : engineFailure('TooManyFailures', `${element.path}: more of its members failed than maxFailures allows`);

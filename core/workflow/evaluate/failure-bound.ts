@@ -57,7 +57,7 @@ function exceeds(
 }
 
 /** Visits the members of an element that aborted. It fails once none of them can act any more. */
-export function visitGivenUp(walk: Walk, step: PlanStep, visitMembers: () => ElementState): ElementState {
+export function visitAborted(walk: Walk, step: PlanStep, visitMembers: () => ElementState): ElementState {
   const outer = walk.givenUp;
   walk.givenUp = step.index;
   const hasStopped = isOver(visitMembers());

@@ -2,7 +2,7 @@
 // that it sends next. Here the engine sends those tasks, so it derives the same structure from the plan and the client
 // ids.
 import { sentMessageOf, stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
-import { givenIdOf } from './given-id.ts';
+import { clientIdOf } from './given-id.ts';
 
 /** A result as Celery stores it among `children`: its id and its parent, and the members if it is a group's. */
 type ResultTuple = readonly [readonly [id: string | null, parent: ResultTuple | null], readonly ResultTuple[] | null];
@@ -35,7 +35,7 @@ export function resultIdOf(plan: Plan, index: number, member: number): string | 
   const step = stepAt(plan, index);
   switch (step.kind) {
     case 'Task':
-      return givenIdOf(plan, { step: index, member }) ?? null;
+      return clientIdOf(plan, { step: index, member }) ?? null;
     case 'Chain': {
       const last = step.members.at(-1);
       return last === undefined ? null : resultIdOf(plan, last, member);
@@ -70,7 +70,7 @@ function resultOf(step: PlanStep, place: MemberContext, parent: ResultTuple | nu
   const { plan, member } = place;
   switch (step.kind) {
     case 'Task': {
-      const id = givenIdOf(plan, { step: step.index, member });
+      const id = clientIdOf(plan, { step: step.index, member });
       return id === undefined ? undefined : [[id, parent], null];
     }
     case 'Chain':

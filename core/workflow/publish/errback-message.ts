@@ -7,7 +7,7 @@ import { carrierTask, encodeCarrier, errbackHeader, type FailureHint } from '#co
 import { signature } from '#core/celery/signature.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import type { Call, FailedCall } from './call.ts';
-import { givenIdOf } from './given-id.ts';
+import { clientIdOf } from './given-id.ts';
 import { clientHeadersOf } from './headers.ts';
 
 /** A due errback, and the failure that it is called for. */
@@ -130,7 +130,7 @@ function sentOptions({ plan, step, member }: Errback): ReadonlyMap<string, JsonT
   const headers = clientHeadersOf(plan, { step: step.index, member });
   const seconds = (ms: number | undefined): number | undefined => (ms === undefined ? undefined : ms / 1_000);
   const options = defined({
-    task_id: givenIdOf(plan, { step: step.index, member }),
+    task_id: clientIdOf(plan, { step: step.index, member }),
     time_limit: seconds(step.timeLimitMs),
     soft_time_limit: seconds(step.softTimeLimitMs),
   });

@@ -10,18 +10,18 @@ import type { Slot } from '../state/slots.ts';
  * the state of the whole canvas is stored under it. Neither does an encoded id of the engine, which belongs to another
  * run.
  */
-export function givenIdOf(plan: Plan, at: StepMember): string | undefined {
+export function clientIdOf(plan: Plan, at: StepMember): string | undefined {
   const id = plan.sent === undefined ? undefined : sentMessageOf(plan, at)?.id;
   return id === undefined || id === plan.sent?.id || id === '' || decodeTaskId(id) !== undefined ? undefined : id;
 }
 
 /** Calls `visit` for each task with a client id, including members of maps that have not been expanded. */
-export function forEachGivenId(plan: Plan, visit: (id: string, step: TaskStep, member: number) => void): void {
+export function forEachClientId(plan: Plan, visit: (id: string, step: TaskStep, member: number) => void): void {
   if (plan.sent === undefined) return;
   for (const step of plan.steps) {
     if (step.kind !== 'Task') continue;
     for (let member = 0, count = sentMembersOf(plan, step); member < count; member += 1) {
-      const id = givenIdOf(plan, { step: step.index, member });
+      const id = clientIdOf(plan, { step: step.index, member });
       if (id !== undefined) visit(id, step, member);
     }
   }

@@ -16,7 +16,7 @@ import type { TraceHeaders } from '#core/telemetry/trace.ts';
 import { carriedErrback, listText, plainErrback, type Errback } from './errback-message.ts';
 import { expiresAtMs } from './expiry.ts';
 import { followsHeaderOf } from './follows-header.ts';
-import { givenIdOf } from './given-id.ts';
+import { clientIdOf } from './given-id.ts';
 import { senderOf, sentRootIdOf } from './lineage.ts';
 import { headersOf } from './headers.ts';
 import { needsNewWorker, valueHeadersOf } from './value-headers.ts';
@@ -84,7 +84,7 @@ export function endedTaskId(run: RunIdentity, at: StepMember, slot: Slot): TaskI
 }
 
 /** Whether the message of the attempt that a slot records has the client id. */
-export function hasGivenId(run: RunIdentity, { given, attempt, state, atTicks }: Slot): boolean {
+export function hasClientId(run: RunIdentity, { given, attempt, state, atTicks }: Slot): boolean {
   return given === true && attempt === 0 && (hasEnded(state) ? roundAt(run, atTicks) : run.round) === 0;
 }
 
@@ -93,7 +93,7 @@ export function hasGivenId(run: RunIdentity, { given, attempt, state, atTicks }:
  * status.
  */
 export function shownIdOf(run: RunIdentity, plan: Plan, at: StepMember, slot: Slot): string {
-  const givenId = hasGivenId(run, slot) ? givenIdOf(plan, at) : undefined;
+  const givenId = hasClientId(run, slot) ? clientIdOf(plan, at) : undefined;
   return givenId !== undefined && givenId.length <= 255 ? givenId : endedTaskId(run, at, slot);
 }
 
@@ -150,7 +150,7 @@ export function messageFor(
   const { failed } = call;
   const slot = readSlot(view.state.slots, slotOf(view.plan, view.state.maps, failed.step, failed.member));
   const failedId = endedTaskId(run, failed, slot);
-  const ids = { failedId: givenIdOf(view.plan, failed) ?? failedId, rootId: common.rootId ?? rootIdOf(run) };
+  const ids = { failedId: clientIdOf(view.plan, failed) ?? failedId, rootId: common.rootId ?? rootIdOf(run) };
   const errback = { plan: view.plan, step, member, own: call.own, failed, ...ids };
   // A carrier cannot report how its errback ended, so an errback that other steps wait for is sent as a plain task.
   if (!form.carriesErrbacks || !isLoneErrback(step)) {
@@ -271,5 +271,5 @@ function sentParentOf(run: RunIdentity, view: Pick<RunView, 'plan' | 'state'>, a
   const sender = senderOf(view, at);
   if (sender === undefined) return sentMessageOf(plan, at)?.parentId ?? plan.sent?.parentId ?? null;
   const slot = readSlot(state.slots, slotOf(plan, state.maps, sender.step, sender.member));
-  return givenIdOf(plan, sender) ?? endedTaskId(run, sender, slot);
+  return clientIdOf(plan, sender) ?? endedTaskId(run, sender, slot);
 }

@@ -3,7 +3,7 @@
 import type { RunOutcome } from './call.ts';
 import { endingOf } from '../evaluate/ending.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { hasGivenUp } from '../state/given-up.ts';
+import { hasAborted } from '../state/given-up.ts';
 import { forEachSlot } from '../state/layout.ts';
 import { endedTaskId, type RunIdentity } from './message.ts';
 import { hasEnded, readSlot, slotStateAt } from '../state/slots.ts';
@@ -24,7 +24,7 @@ function failedIds(run: RunIdentity, { plan, state, evaluation }: RunView): read
   const ids: string[] = [];
   forEachSlot(plan, state.maps, (step, member, at) => {
     if (ids.length >= maxReportedFailures || step.role !== 'Member' || evaluation.states[at] !== 'Failed') return;
-    if (step.kind !== 'Task' && (!hasEnded(slotStateAt(state.slots, at)) || hasGivenUp(state.slots, at))) return;
+    if (step.kind !== 'Task' && (!hasEnded(slotStateAt(state.slots, at)) || hasAborted(state.slots, at))) return;
     ids.push(endedTaskId(run, { step: step.index, member }, readSlot(state.slots, at)));
   });
   return ids;

@@ -153,8 +153,8 @@ function hasResult(search: Search, step: TaskStep, member: number): boolean {
   const at = slotOf(plan, state.maps, step.index, member);
   const slot = readSlot(state.slots, at);
   if (slot.state !== 'Succeeded') return false;
-  const isGivenUp = runsOnce(step) || (isSameRound && slot.lost >= limits.lostAttempts);
-  if (state.kept.get(at) !== undefined || isGivenUp) return true;
+  const isUnrecoverable = runsOnce(step) || (isSameRound && slot.lost >= limits.lostAttempts);
+  if (state.kept.get(at) !== undefined || isUnrecoverable) return true;
   again.add(at);
   hasCall(search, step, member);
   return false;

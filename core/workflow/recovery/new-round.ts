@@ -7,7 +7,7 @@ import type { RunHead } from '../state/advance.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { isDone, type ElementState } from '../evaluate/element-state.ts';
 import { membersAt } from '../state/begun-map.ts';
-import { hasGivenUp } from '../state/given-up.ts';
+import { hasAborted } from '../state/given-up.ts';
 import { slotOf } from '../state/layout.ts';
 import { hasEnded, slotBytes, slotStateAt, type Slots } from '../state/slots.ts';
 import type { StepMember } from '../state/expanded-map.ts';
@@ -102,7 +102,7 @@ function holdsCancelled(renewal: Renewal, step: PlanStep, member: number): boole
   const { view, held } = renewal;
   const at = slotOf(view.plan, view.state.maps, step.index, member);
   // Its tasks were stopped by its own `maxFailures`.
-  if (hasGivenUp(view.state.slots, at)) return false;
+  if (hasAborted(view.state.slots, at)) return false;
   const known = held.get(at);
   if (known !== undefined) return known;
   const holds = innerOf(view, step, member).some((inner) => {

@@ -1,7 +1,7 @@
 // Lists the task ids under which an ended run has results in the result backend, so that the garbage collector can
 // delete those that are duplicates. The ids are derived from the state slots alone, so they can be found after the
 // run's spec is gone.
-import { endedTaskId, hasGivenId, rootIdOf, taskIdOf, type RunIdentity } from '../publish/message.ts';
+import { endedTaskId, hasClientId, rootIdOf, taskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { stepMemberOfSlot } from '../state/expanded-map.ts';
 import { keptField } from '../state/kept-field.ts';
@@ -43,7 +43,7 @@ export function hasOnlyFirstAttempts(run: EndedRun): boolean {
 export function succeededResults(run: EndedRun): readonly KeptResult[] {
   const identity = identityOf(run);
   return startedTasks(run)
-    .filter(({ slot }) => slot.state === 'Succeeded' && !hasGivenId(identity, slot))
+    .filter(({ slot }) => slot.state === 'Succeeded' && !hasClientId(identity, slot))
     .map(({ at, id }) => ({ field: keptField(run.maps, at), id }));
 }
 
@@ -52,7 +52,7 @@ export function duplicatesAtEnd(run: EndedRun): readonly string[] {
   const identity = identityOf(run);
   const rootId = rootIdOf(identity);
   return startedTasks(run)
-    .filter(({ slot, id }) => slot.state === 'Succeeded' && hasGivenId(identity, slot) && id !== rootId)
+    .filter(({ slot, id }) => slot.state === 'Succeeded' && hasClientId(identity, slot) && id !== rootId)
     .map(({ id }) => id);
 }
 

@@ -12,24 +12,24 @@ import { hasEnded, readSlot, slotStateAt, type Slot, type Slots } from './slots.
  * ended before it began, even in a checkpoint, which stores no flags.
  */
 
-export function givenUpSlot(state: 'Failed' | 'Continued', atTicks: number): Slot {
+export function abortedSlot(state: 'Failed' | 'Continued', atTicks: number): Slot {
   return { state, lost: 0, carried: false, attempt: 1, atTicks };
 }
 
 /** Whether the composite in slot `at` has aborted. */
-export function hasGivenUp(slots: Slots, at: number): boolean {
+export function hasAborted(slots: Slots, at: number): boolean {
   return hasEnded(slotStateAt(slots, at)) && readSlot(slots, at).attempt === 1;
 }
 
 /** Whether a step lies within an element that aborted. Its handlers do not, and neither do those of its members. */
-export function isWithinGivenUp(
+export function isWithinAborted(
   plan: Plan,
   { slots, maps }: Pick<RunState, 'slots' | 'maps'>,
   { step, member }: StepMember,
 ): boolean {
   let inner = stepAt(plan, step);
   for (; inner.parent !== -1 && !isHandler(plan, inner); inner = stepAt(plan, inner.parent)) {
-    if (hasGivenUp(slots, slotOf(plan, maps, inner.parent, member))) return true;
+    if (hasAborted(slots, slotOf(plan, maps, inner.parent, member))) return true;
   }
   return false;
 }
@@ -40,5 +40,5 @@ export function isCalledOff(
   state: Pick<RunState, 'slots' | 'maps' | 'cancelled'>,
   at: StepMember,
 ): boolean {
-  return (state.cancelled !== '' && stepAt(plan, at.step).role === 'Member') || isWithinGivenUp(plan, state, at);
+  return (state.cancelled !== '' && stepAt(plan, at.step).role === 'Member') || isWithinAborted(plan, state, at);
 }

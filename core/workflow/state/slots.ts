@@ -88,7 +88,7 @@ export function ticksAfter({ nowTicks, msSince = 0 }: Moment, waitMs: number): n
 export const slotBytes = 8;
 
 const carriedFlag = 0x10;
-const givenFlag = 0x20;
+const clientIdFlag = 0x20;
 export const cachedFlag = 0x40;
 const otherImageFlag = 0x80;
 
@@ -110,8 +110,8 @@ export function readSlot(slots: Slots, index: number): Slot {
     attempt: wordAt(slots, at + 2),
     atTicks: ticksAt(slots, index),
   };
-  if ((flags & (givenFlag | cachedFlag)) === 0) return slot;
-  const withGiven: Slot = (flags & givenFlag) === 0 ? slot : { ...slot, given: true };
+  if ((flags & (clientIdFlag | cachedFlag)) === 0) return slot;
+  const withGiven: Slot = (flags & clientIdFlag) === 0 ? slot : { ...slot, given: true };
   if (isOfOtherImageAt(slots, index)) return { ...withGiven, cached: true, ofOtherImage: true };
   return isCachedAt(slots, index) ? { ...withGiven, cached: true } : withGiven;
 }
@@ -152,7 +152,7 @@ export type SlotWords = readonly [high: number, low: number];
 
 export function slotWords({ state, lost, carried, given, cached, ofOtherImage, attempt, atTicks }: Slot): SlotWords {
   const ofCache = (cached ? cachedFlag : 0) | (ofOtherImage ? otherImageFlag : 0);
-  const flags = (lost & 0x0f) | (carried ? carriedFlag : 0) | (given ? givenFlag : 0) | ofCache;
+  const flags = (lost & 0x0f) | (carried ? carriedFlag : 0) | (given ? clientIdFlag : 0) | ofCache;
   return [((slotStates[state] << 24) | (flags << 16) | (attempt & 0xffff)) >>> 0, atTicks >>> 0];
 }
 

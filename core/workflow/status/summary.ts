@@ -12,7 +12,7 @@ import type { RunView, ShownView } from '../evaluate/run-view.ts';
 import { isDone, isOver, type ElementState } from '../evaluate/element-state.ts';
 import { readError } from '../state/failure.ts';
 import { failedWithin, failureAt } from '../evaluate/failed-member.ts';
-import { hasGivenUp, isCalledOff } from '../state/given-up.ts';
+import { hasAborted, isCalledOff } from '../state/given-up.ts';
 import { forEachSlotOf, forEachTaskSlot, slotOf } from '../state/layout.ts';
 import { shownIdOf, type RunIdentity } from '../publish/message.ts';
 import type { Reports } from '../decide/observation.ts';
@@ -162,7 +162,7 @@ function countFailedItself(tally: Tally, { plan, state }: RunView, composite: Pl
   forEachSlotOf(plan, state.maps, composite, (step, member, at) => {
     const own = slotStateAt(state.slots, at);
     if (own !== 'Failed' && own !== 'Continued') return;
-    if (hasGivenUp(state.slots, at)) {
+    if (hasAborted(state.slots, at)) {
       addFew(tally.givenUp, { step, member, at });
       return;
     }

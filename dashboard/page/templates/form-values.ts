@@ -11,7 +11,7 @@ export function shownText({ name, default: standard }: Parameter, typed: Typed):
 }
 
 /** The parameters whose field differs from the default. */
-export function givenAmong(parameters: readonly Parameter[], typed: Typed): readonly Parameter[] {
+export function overriddenParameters(parameters: readonly Parameter[], typed: Typed): readonly Parameter[] {
   return parameters.filter((each) => shownText(each, typed) !== shownText(each, new Map()));
 }
 
@@ -27,10 +27,10 @@ export function problemOfField(parameter: Parameter, typed: Typed): string | und
 /** The shell command that starts the same run. */
 export function submitCommand(
   { name, namespace }: { readonly name: string; readonly namespace: string },
-  given: readonly Parameter[],
+  overridden: readonly Parameter[],
   typed: Typed,
 ): string {
-  const values = given.map((each) => ` -p ${shellWord(`${each.name}=${shownText(each, typed)}`)}`);
+  const values = overridden.map((each) => ` -p ${shellWord(`${each.name}=${shownText(each, typed)}`)}`);
   return `kubectl arpeggio submit template/${name} -n ${namespace}${values.join('')}`;
 }
 

@@ -9,7 +9,7 @@ import { addressOf } from '../address/routes.ts';
 import { asProblem } from '../connection/problem.ts';
 import { listPath, request } from '../connection/request.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
-import { givenAmong, problemOfField, shownText, submitCommand, type Typed } from './form-values.ts';
+import { overriddenParameters, problemOfField, shownText, submitCommand, type Typed } from './form-values.ts';
 import { parametersOf } from './template-facts.ts';
 
 export function TemplateForm({ template }: { readonly template: WorkflowTemplate }) {
@@ -17,13 +17,13 @@ export function TemplateForm({ template }: { readonly template: WorkflowTemplate
   const [typed, setTyped] = useState<Typed>(new Map());
   const [stage, setStage] = useState<'Typing' | 'Tried' | 'Sending'>('Typing');
   const [refusal, setRefusal] = useState('');
-  const given = givenAmong(parameters, typed);
+  const overridden = overriddenParameters(parameters, typed);
   const run = (event: SyntheticEvent): void => {
     event.preventDefault();
     const isSound = parameters.every((each) => problemOfField(each, typed) === undefined);
     setStage(isSound ? 'Sending' : 'Tried');
     if (!isSound) return;
-    const values = given.map((each) => [each.name, valueOfText(each, shownText(each, typed))] as const);
+    const values = overridden.map((each) => [each.name, valueOfText(each, shownText(each, typed))] as const);
     startRun(template, Object.fromEntries(values)).catch((error: unknown) => {
       setRefusal(asProblem(error).message);
       setStage('Tried');
@@ -48,7 +48,7 @@ export function TemplateForm({ template }: { readonly template: WorkflowTemplate
       <button type="submit" className="main" disabled={stage === 'Sending'}>
         Run
       </button>
-      <CopyCommand command={submitCommand(template.metadata, given, typed)} label="The same in a terminal" />
+      <CopyCommand command={submitCommand(template.metadata, overridden, typed)} label="The same in a terminal" />
     </form>
   );
 }

@@ -50,8 +50,8 @@ export function standingsOf(root: GraphElement, status: WorkflowStatus): Readonl
   const rows = new Map<string, StepStatus>((status.steps ?? []).map((row) => [row.path, row]));
   const handlerState = handlerStates(status);
   const tallies = new Map<string, Tally>();
-  const givenUp = new Set(status.failures?.filter(({ type }) => type === 'TooManyFailures').map(({ path }) => path));
-  const whole = tally(root, { rows, givenUp }, tallies);
+  const abortedPaths = new Set(status.failures?.filter(({ type }) => type === 'TooManyFailures').map(({ path }) => path));
+  const whole = tally(root, { rows, abortedPaths }, tallies);
   const rest = {
     unlisted: whole.unlisted,
     done: within((status.done ?? 0) - whole.done, whole.unlisted),
@@ -155,11 +155,11 @@ function completed(own: Tally, rest: Known['rest']): Tally {
 
 interface Listed extends Pick<Known, 'rows'> {
   /** The paths of the elements that aborted, because they had more failures than they allow. */
-  readonly givenUp: ReadonlySet<string>;
+  readonly abortedPaths: ReadonlySet<string>;
 }
 
 function tally(element: GraphElement, listed: Listed, found: Map<string, Tally>): Tally {
-  const mayFail = element.hasMaxFailures === true && !listed.givenUp.has(element.path);
+  const mayFail = element.hasMaxFailures === true && !listed.abortedPaths.has(element.path);
   const ofMember = (child: GraphElement): Tally => {
     const own = tally(child, listed, found);
     return mayFail && child.role !== 'body' ? { ...own, allowed: own.failed } : own;

@@ -37,8 +37,8 @@ export interface Surroundings extends LoginSurroundings {
  * Loads the kubeconfig by the rules of client-go's `tools/clientcmd`. Does not connect or log in yet. Throws
  * `KubeconfigError`.
  */
-export function loadKubeconfig(given: KubectlFlags, around: Surroundings): Kubeconfig {
-  const flags = withoutEmpty(given);
+export function loadKubeconfig(rawFlags: KubectlFlags, around: Surroundings): Kubeconfig {
+  const flags = withoutEmpty(rawFlags);
   const files = mergeFiles(flags.kubeconfig, around.env);
   const chosen = chooseContext(files, flags);
   const pod = ownPod(around.env, around.accountFolder);

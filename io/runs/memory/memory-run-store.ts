@@ -54,7 +54,7 @@ export class MemoryRunStore implements RunStore {
     return answered(() => {
       const stored = this.#runs.get(run.uid);
       const { answer, next } = advance(stored, this.#fence(shardOf(run.run48)), request, this.#writing);
-      if (next === undefined) return this.#given(answer);
+      if (next === undefined) return this.#markShared(answer);
       this.#write(run, next, request.fence);
       this.#setBacklogCounts(run, request.ledger);
       for (const { dispatch } of request.publishes) {
@@ -67,7 +67,7 @@ export class MemoryRunStore implements RunStore {
   restore(run: RunKey, request: RestoreRequest): Promise<RestoreAnswer> {
     return answered(() => {
       const { answer, next } = restore(this.#runs.get(run.uid), this.#fence(shardOf(run.run48)), request);
-      if (next === undefined) return this.#given(answer);
+      if (next === undefined) return this.#markShared(answer);
       const owner = this.#registry.get(run.run48) ?? run.uid;
       if (owner !== run.uid) throw new RunStoreUnavailable(`run id ${run.run48} was taken by ${owner} meanwhile`);
       this.#registry.set(run.run48, run.uid);
@@ -198,7 +198,7 @@ export class MemoryRunStore implements RunStore {
     return { ok: true, run: { uid, run48 }, stored, isNew: known === undefined };
   }
 
-  #given<A extends AdvanceAnswer | RestoreAnswer>(answer: A): A {
+  #markShared<A extends AdvanceAnswer | RestoreAnswer>(answer: A): A {
     if ('stored' in answer) this.#writing.give(answer.stored);
     return answer;
   }
@@ -240,8 +240,8 @@ export class MemoryRunStore implements RunStore {
   }
 }
 
-function newRun(given: { uid: string; planVersion: number; digest: string; begunAtMs: number }): StoredRun {
-  const head = { ...given, rev: 0, round: 0, roundsAt: [], retried: 0, cancelled: '' } as const;
+function newRun(fields: { uid: string; planVersion: number; digest: string; begunAtMs: number }): StoredRun {
+  const head = { ...fields, rev: 0, round: 0, roundsAt: [], retried: 0, cancelled: '' } as const;
   return { head, slots: new Uint8Array(0), kept: new Map(), maps: new Map(), ledger: new Map(), outbox: [] };
 }
 

@@ -6,8 +6,8 @@ import { afterlifeSeconds } from '../run-keys.ts';
  * Maximum size of one retained text in a reply, and of all of them together. For other texts only the length is
  * returned.
  */
-const givenBytes = 256 * 1024;
-const givenTogetherBytes = 2 * 1024 * 1024;
+const maxInlineTextBytes = 256 * 1024;
+const maxInlineTotalBytes = 2 * 1024 * 1024;
 
 /**
  * Defines `stored()`, which returns a whole run in the form that `stored-reply.ts` decodes. For retained texts that are
@@ -15,7 +15,7 @@ const givenTogetherBytes = 2 * 1024 * 1024;
  */
 export const storedLua = `
 local function texts()
-  local given, asked, left = {}, {}, ${givenTogetherBytes}
+  local given, asked, left = {}, {}, ${maxInlineTotalBytes}
   local function give()
     if #asked == 0 then return end
     for i, text in ipairs(redis.call('HMGET', kept, unpack(asked))) do
@@ -26,7 +26,7 @@ local function texts()
   end
   for _, field in ipairs(redis.call('HKEYS', kept)) do
     local length = redis.call('HSTRLEN', kept, field)
-    if length <= ${givenBytes} and length <= left then
+    if length <= ${maxInlineTextBytes} and length <= left then
       left = left - length
       asked[#asked + 1] = field
       if #asked == 1000 then give() end

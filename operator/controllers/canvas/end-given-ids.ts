@@ -9,7 +9,7 @@ import { copyUnder } from '#core/celery/result-copy.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import type { IdsInCanvas } from '#core/from-celery/ids-in-canvas.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { forEachGivenId } from '#core/workflow/publish/given-id.ts';
+import { forEachClientId } from '#core/workflow/publish/given-id.ts';
 import { queuesOf, wireNameOf } from '../../observed/routed-queue.ts';
 import { queuesWithOwnResults } from '../../observed/own-results.ts';
 import {
@@ -17,7 +17,7 @@ import {
   failureText,
   requestCopies,
   storeEnds,
-  type GivenEnd,
+  type ClientIdResult,
   type Unsuccessful,
 } from '../../runs/given-ids/store-ends.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -26,7 +26,7 @@ import { outlined } from '../workflow/workflow-plan.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { idsOfMessage, resultExpiryIn, type CanvasEnd } from './read-canvas.ts';
 
-type ExpiringEnd = Unsuccessful & Pick<GivenEnd, 'expiry'>;
+type ExpiringEnd = Unsuccessful & Pick<ClientIdResult, 'expiry'>;
 
 interface Surroundings {
   readonly ports: CanvasPorts;
@@ -55,7 +55,7 @@ export async function endIdsOfWorkflow(workflow: Workflow, endText: string, arou
   const status = stored.value.status === 'REVOKED' ? 'REVOKED' : 'FAILURE';
   const end = { status, failure: { exc: stored.value.resultText, traceback: nullText } } as const;
   const [ids, taskQueues] = [new Set<string>(), new Set<string | undefined>()];
-  forEachGivenId(plan, (id, { role, queue }) => {
+  forEachClientId(plan, (id, { role, queue }) => {
     if (role !== 'LinkError') ids.add(id);
     taskQueues.add(queue);
   });

@@ -135,8 +135,8 @@ const noIds: IdsInCanvas = { ids: [], queues: [] };
 /** How long the client of a canvas keeps results, if the message's headers say so. The body is not parsed. */
 export function resultExpiryIn(text: string): ResultExpiry | undefined {
   const span = topLevelSpan(text, 'headers');
-  const given = span && entries(text.slice(span[0], span[1]))?.get(resultExpiresHeader);
-  return decodeResultExpiry(given?.slice(1, -1));
+  const header = span && entries(text.slice(span[0], span[1]))?.get(resultExpiresHeader);
+  return decodeResultExpiry(header?.slice(1, -1));
 }
 
 function inflate(type: string, body: string): string | undefined {

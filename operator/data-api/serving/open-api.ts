@@ -51,15 +51,15 @@ function pathsOf(served: ServedResource): readonly (readonly [string, object])[]
       },
     },
   });
-  const given = (verbs: readonly (readonly [string, Verb])[]): object =>
+  const operationsFor = (verbs: readonly (readonly [string, Verb])[]): object =>
     Object.fromEntries(
       verbs.filter(([, verb]) => served.verbs.includes(verb)).map(([method, verb]) => [method, operation(verb)]),
     );
   const ofAll = methods.filter(([method]) => method !== 'patch').map(([method, verb]) => [method, verb] as const);
   const ofOne = methods.map(([method, , verb]) => [method, verb] as const);
   return [
-    [collection, given(ofAll)],
-    [`${collection}/{name}`, given(ofOne)],
+    [collection, operationsFor(ofAll)],
+    [`${collection}/{name}`, operationsFor(ofOne)],
   ];
 }
 

@@ -38,12 +38,12 @@ const MOST_BODY_BYTES = 64 * 1024;
 
 /** Handles one request, and responds even if the handler throws. */
 export async function respond(request: IncomingMessage, response: ServerResponse, options: Responding): Promise<void> {
-  const given = await answerTo(request, options);
-  response.statusCode = given.code ?? 200;
+  const result = await answerTo(request, options);
+  response.statusCode = result.code ?? 200;
   response.setHeader('content-type', 'application/json');
-  const warnings = (given.warnings ?? []).map((text) => `299 - ${JSON.stringify(plainAscii(text))}`);
+  const warnings = (result.warnings ?? []).map((text) => `299 - ${JSON.stringify(plainAscii(text))}`);
   if (warnings.length > 0) response.setHeader('warning', warnings.slice(0, 20));
-  response.end(request.method === 'HEAD' ? undefined : JSON.stringify(given.body));
+  response.end(request.method === 'HEAD' ? undefined : JSON.stringify(result.body));
 }
 
 async function answerTo(request: IncomingMessage, { answer, frontProxy, log }: Responding): Promise<ApiAnswer> {

@@ -180,7 +180,7 @@ export class RunDriver {
   }
 
   get #mustStoreEnds(): boolean {
-    return this.run.givenEnds.isDue && !this.#isOver;
+    return this.run.clientIdResults.isDue && !this.#isOver;
   }
 
   #driveSoon(): void {
@@ -197,7 +197,7 @@ export class RunDriver {
         await this.#runPass();
         if (this.#pace.endPass(this.run.view.state.slots.length / slotBytes)) break;
       }
-      if (!this.#mustStoreEnds || (await this.run.givenEnds.store())) await this.#conclude();
+      if (!this.#mustStoreEnds || (await this.run.clientIdResults.store())) await this.#conclude();
       if (this.isGoingOn) await this.#alarm.attend();
       this.#error = undefined;
       this.#retryMs = shortestRetryMs;

@@ -11,8 +11,8 @@ import { copyUnder } from '#core/celery/result-copy.ts';
 import { encodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
 import { isOver } from '#core/workflow/evaluate/element-state.ts';
 import { lackOf } from '#core/workflow/evaluate/run-again.ts';
-import { forEachGivenId, givenIdOf, isUsualEnd } from '#core/workflow/publish/given-id.ts';
-import { endedTaskId, hasGivenId, isStoredByWorker } from '#core/workflow/publish/message.ts';
+import { forEachClientId, clientIdOf, isUsualEnd } from '#core/workflow/publish/given-id.ts';
+import { endedTaskId, hasClientId, isStoredByWorker } from '#core/workflow/publish/message.ts';
 import type { Recorded } from '#core/workflow/state/advance.ts';
 import type { StepMember } from '#core/workflow/state/expanded-map.ts';
 import { engineFailure } from '#core/workflow/state/failure.ts';
@@ -26,16 +26,16 @@ import type { Router } from '../ports/route.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { Supplies } from '../run/supplies.ts';
 import { AppStore } from './app-store.ts';
-import type { GivenIds, HoldingRun } from './given-ids.ts';
-import { endsPerCall, failureText, partsThatFit, requestCopies, storeEnds, type GivenEnd } from './store-ends.ts';
+import type { ClientIdRegistry, HoldingRun } from './given-ids.ts';
+import { endsPerCall, failureText, partsThatFit, requestCopies, storeEnds, type ClientIdResult } from './store-ends.ts';
 
 type EndingRun = HoldingRun & {
   readonly plan: Plan;
   readonly supplies: Pick<Supplies, 'fetch' | 'mayLack' | 'putDown'>;
 };
 
-export interface GivenEndsPorts extends Pick<RunPorts, 'results' | 'clock' | 'broker' | 'newTag'> {
-  readonly givenIds: GivenIds;
+export interface ClientIdResultsPorts extends Pick<RunPorts, 'results' | 'clock' | 'broker' | 'newTag'> {
+  readonly clientIds: ClientIdRegistry;
 }
 
 /** An ended task that has a client id. */
@@ -51,9 +51,9 @@ const copiesPerCall = 8;
 const valueGone = engineFailure('ValueUnavailable', 'the task succeeded, but its result is no longer stored');
 
 /** Writes the missing results of one run's client ids. Idempotent. */
-export class GivenEnds {
+export class ClientIdResults {
   readonly #run: EndingRun;
-  readonly #ports: GivenEndsPorts;
+  readonly #ports: ClientIdResultsPorts;
   /** `step/member` of the tasks whose result was stored in this round. */
   readonly #stored = new Set<string>();
   /** The ids of tasks that ended in an earlier round, and whose results are no longer stored. */
@@ -63,7 +63,7 @@ export class GivenEnds {
   #isDeleted = false;
   #isDue: boolean;
 
-  constructor(run: EndingRun, router: Router, ports: GivenEndsPorts) {
+  constructor(run: EndingRun, router: Router, ports: ClientIdResultsPorts) {
     this.#appStore = new AppStore(run.plan, router);
     this.#run = run;
     this.#ports = ports;
@@ -94,7 +94,7 @@ export class GivenEnds {
       this.#stored.clear();
     }
     this.#round = identity.round;
-    const neverRan = new NeverRanEnds(view, (at) => givenIdOf(view.plan, at) ?? this.#encodedIdOf(at));
+    const neverRan = new NeverRanEnds(view, (at) => clientIdOf(view.plan, at) ?? this.#encodedIdOf(at));
     const readFor = (each: Ended): string | undefined => (this.#hasRun(each) ? this.#encodedIdOf(each) : undefined);
     try {
       for await (const part of partsThatFit(this.#parts(), readFor, this.#ports.results)) {
@@ -130,7 +130,7 @@ export class GivenEnds {
   async #findGone(): Promise<ReadonlySet<string>> {
     const { plan, state } = this.#run.view;
     const [ids, gone] = [[] as string[], new Set<string>()];
-    forEachGivenId(plan, (id, { index: step }, member) => {
+    forEachClientId(plan, (id, { index: step }, member) => {
       if (this.#hasRun({ id, step, member, slot: taskSlotOf(plan, state.maps, { step, member }) })) ids.push(id);
     });
     for (const part of chunksOf(ids, endsPerCall)) {
@@ -145,14 +145,14 @@ export class GivenEnds {
    * keep its worker from storing.
    */
   #isFree(task: Ended | undefined): boolean {
-    return task !== undefined && !this.#ports.givenIds.isHeldByOther(task.id, this.#run, task.slot);
+    return task !== undefined && !this.#ports.clientIds.isHeldByOther(task.id, this.#run, task.slot);
   }
 
   #parts(): readonly (readonly Ended[])[] {
     const { plan, state } = this.#run.view;
     const parts: Ended[][] = [];
     let capacity = 0;
-    forEachGivenId(plan, (id, task, member) => {
+    forEachClientId(plan, (id, task, member) => {
       const slot = taskSlotOf(plan, state.maps, { step: task.index, member });
       const ended = { id, step: task.index, member, slot };
       if (!this.#needsEnd(task, ended) || this.#stored.has(`${task.index}/${member}`)) return;
@@ -169,7 +169,7 @@ export class GivenEnds {
     if (isLoneErrback(task)) return false;
     if (!this.#hasRun(ended)) return this.#neverRuns(task, ended);
     const slot = readSlot(view.state.slots, ended.slot ?? 0);
-    if (!hasGivenId(identity, slot) || this.#gone.has(ended.id) || this.#appStore.isMissedBy(task)) return true;
+    if (!hasClientId(identity, slot) || this.#gone.has(ended.id) || this.#appStore.isMissedBy(task)) return true;
     return slot.state !== 'Succeeded' && !isStoredByWorker(slot.state, failureAt(view, ended));
   }
 
@@ -186,10 +186,10 @@ export class GivenEnds {
     return hasEnded(state) && state !== 'PassedOver';
   }
 
-  async #endsOf(part: readonly Ended[], neverRan: NeverRanEnds): Promise<readonly GivenEnd[] | undefined> {
+  async #endsOf(part: readonly Ended[], neverRan: NeverRanEnds): Promise<readonly ClientIdResult[] | undefined> {
     const ran = part.filter((each) => this.#hasRun(each));
     const texts = ran.length === 0 ? [] : await this.#ports.results.read(ran.map((each) => this.#encodedIdOf(each)));
-    const ends: GivenEnd[] = [];
+    const ends: ClientIdResult[] = [];
     // A result for the app's own store must not expire before a pool has copied it.
     const expiry = this.#appStore.route === undefined ? this.#run.plan.resultExpiry : undefined;
     for (const each of part) {

@@ -2,7 +2,7 @@
 // engine. Only one task at a time may use a client id, because two results under one id could not be told apart.
 import { isOver } from '#core/workflow/evaluate/element-state.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { forEachGivenId } from '#core/workflow/publish/given-id.ts';
+import { forEachClientId } from '#core/workflow/publish/given-id.ts';
 import { taskIdOf, type RunIdentity } from '#core/workflow/publish/message.ts';
 import type { StepMember } from '#core/workflow/state/expanded-map.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';
@@ -29,10 +29,10 @@ export function firstIdOf({ identity: { run48 } }: HoldingRun, { step, member }:
 }
 
 /** Which task holds each client id. The slots record this (`Slot.given`), so another operator can rebuild it. */
-export class GivenIds {
+export class ClientIdRegistry {
   /** Called when an id is taken while the registry is empty. */
   onFirst: () => void = () => undefined;
-  readonly #byGiven = new Map<string, Holder>();
+  readonly #byClientId = new Map<string, Holder>();
   readonly #byEncoded = new Map<string, Holder>();
   readonly #byRun = new Map<HoldingRun, Holder[]>();
 
@@ -41,16 +41,16 @@ export class GivenIds {
   }
 
   encodedIdOf(givenId: string): string | undefined {
-    return this.#byGiven.get(givenId)?.encodedId;
+    return this.#byClientId.get(givenId)?.encodedId;
   }
 
-  givenIdOf(encodedId: string): string | undefined {
+  clientIdOf(encodedId: string): string | undefined {
     return this.#byEncoded.get(encodedId)?.givenId;
   }
 
   /** Whether a task other than the one in this slot still needs the id. */
   isHeldByOther(givenId: string, run: HoldingRun, slot: number | undefined): boolean {
-    const holder = this.#byGiven.get(givenId);
+    const holder = this.#byClientId.get(givenId);
     if (holder === undefined || (holder.run === run && holder.slot === slot)) return false;
     const { identity, view, isAhead } = holder.run;
     return identity.round === 0 && (isAhead || !isOver(view.evaluation.states[holder.slot] ?? 'Skipped'));
@@ -60,13 +60,13 @@ export class GivenIds {
   take(givenId: string, run: HoldingRun, at: StepMember & { readonly slot: number }): boolean {
     if (this.isHeldByOther(givenId, run, at.slot)) return false;
     const holder = { run, slot: at.slot, givenId, encodedId: firstIdOf(run, at) };
-    const before = this.#byGiven.get(givenId);
+    const before = this.#byClientId.get(givenId);
     if (before?.run === run && before.slot === at.slot) return true;
     if (before !== undefined) this.#byEncoded.delete(before.encodedId);
     const [isFirst, ofRun] = [this.isEmpty, this.#byRun.get(run) ?? []];
     ofRun.push(holder);
     this.#byRun.set(run, ofRun);
-    this.#byGiven.set(givenId, holder);
+    this.#byClientId.set(givenId, holder);
     this.#byEncoded.set(holder.encodedId, holder);
     if (isFirst) this.onFirst();
     return true;
@@ -75,7 +75,7 @@ export class GivenIds {
   /** Registers the ids that the slots of a run record. Call it when the run was loaded from its store. */
   takeRecorded(run: HoldingRun): void {
     const { plan, state } = run.view;
-    forEachGivenId(plan, (id, { index: step }, member) => {
+    forEachClientId(plan, (id, { index: step }, member) => {
       const slot = taskSlotOf(plan, state.maps, { step, member });
       if (slot !== undefined && readSlot(state.slots, slot).given) this.take(id, run, { step, member, slot });
     });
@@ -83,7 +83,7 @@ export class GivenIds {
 
   release(run: HoldingRun): void {
     for (const holder of this.#byRun.get(run) ?? []) {
-      if (this.#byGiven.get(holder.givenId) === holder) this.#byGiven.delete(holder.givenId);
+      if (this.#byClientId.get(holder.givenId) === holder) this.#byClientId.delete(holder.givenId);
       if (this.#byEncoded.get(holder.encodedId) === holder) this.#byEncoded.delete(holder.encodedId);
     }
     this.#byRun.delete(run);

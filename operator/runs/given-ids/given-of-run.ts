@@ -1,27 +1,27 @@
 // Decides for the attempts of one run whether a message carries the task id that a Celery client chose, and whether the
 // client has revoked that id.
 import { utf8Length } from '#core/base/utf8-length.ts';
-import { givenIdOf } from '#core/workflow/publish/given-id.ts';
+import { clientIdOf } from '#core/workflow/publish/given-id.ts';
 import type { StepMember } from '#core/workflow/state/expanded-map.ts';
 import { readSlot, tickMs } from '#core/workflow/state/slots.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { DueAttempt } from '../window/due-attempts.ts';
-import { firstIdOf, type GivenIds, type HoldingRun } from './given-ids.ts';
+import { firstIdOf, type ClientIdRegistry, type HoldingRun } from './given-ids.ts';
 import type { Revoke } from './revoked-ids.ts';
 
 /** AMQP carries a message's id in `correlation_id`, a short string of at most this length. */
 const mostAmqpBytes = 255;
 
-export interface GivenPorts extends Pick<RunPorts, 'revoked'> {
-  readonly givenIds: GivenIds;
+export interface ClientIdPorts extends Pick<RunPorts, 'revoked'> {
+  readonly clientIds: ClientIdRegistry;
 }
 
 /** One run's view of the engine's client ids and revokes. */
-export class GivenOfRun {
+export class RunClientIds {
   readonly #run: HoldingRun;
-  readonly #ports: GivenPorts;
+  readonly #ports: ClientIdPorts;
 
-  constructor(run: HoldingRun, ports: GivenPorts) {
+  constructor(run: HoldingRun, ports: ClientIdPorts) {
     this.#run = run;
     this.#ports = ports;
   }
@@ -29,10 +29,10 @@ export class GivenOfRun {
   /** Reserves and returns the client id, if the message of this attempt may use it. */
   take({ at, step, member, route }: DueAttempt): string | undefined {
     const { view, identity } = this.#run;
-    const id = givenIdOf(view.plan, { step: step.index, member });
+    const id = clientIdOf(view.plan, { step: step.index, member });
     if (id === undefined || identity.round > 0 || readSlot(view.state.slots, at).attempt > 0) return undefined;
     if (route.sentBy === 'Outbox' && utf8Length(id) > mostAmqpBytes) return undefined;
-    return this.#ports.givenIds.take(id, this.#run, { step: step.index, member, slot: at }) ? id : undefined;
+    return this.#ports.clientIds.take(id, this.#run, { step: step.index, member, slot: at }) ? id : undefined;
   }
 
   /**
@@ -41,7 +41,7 @@ export class GivenOfRun {
    */
   revokeOf(at: StepMember): Revoke | undefined {
     const { view, identity } = this.#run;
-    const id = givenIdOf(view.plan, at);
+    const id = clientIdOf(view.plan, at);
     if (id === undefined) return undefined;
     const revoke = this.#ports.revoked?.byClient(id, () => firstIdOf(this.#run, at), view.state.begunAtMs);
     const roundTicks = identity.roundsAt.at(-1);

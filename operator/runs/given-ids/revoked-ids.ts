@@ -52,8 +52,8 @@ export class RevokedIds {
   }
 
   /** The latest revoke of a client id, if a client sent it and it applies to a run that began at `begunAtMs`. */
-  byClient(givenId: string, firstId: () => string, begunAtMs: number): Revoke | undefined {
-    const revoke = this.#revokes.get(givenId);
+  byClient(clientId: string, firstId: () => string, begunAtMs: number): Revoke | undefined {
+    const revoke = this.#revokes.get(clientId);
     if (revoke === undefined || revoke.isOfEngine) return undefined;
     if (begunAtMs - (revoke.heardAtMs ?? revoke.atMs) > holdsForMs) return undefined;
     return revoke.atMs === 0 && this.#revokes.has(firstId()) ? undefined : revoke;

@@ -20,7 +20,7 @@ export interface Unsuccessful {
 }
 
 /** A final result to store under a client id. */
-export interface GivenEnd {
+export interface ClientIdResult {
   readonly id: string;
   readonly text: string;
   /** Whether it replaces an existing FAILURE or REVOKED. A SUCCESS is never replaced. */
@@ -46,9 +46,9 @@ export async function* partsThatFit<T>(
 
 /** Stores final results, and notifies waiting clients. `isWanted` is evaluated just before the write. */
 export async function storeEnds(
-  ends: readonly GivenEnd[],
+  ends: readonly ClientIdResult[],
   results: Pick<ResultStore, 'glance' | 'store'>,
-  isWanted: (end: GivenEnd, index: number) => boolean = () => true,
+  isWanted: (end: ClientIdResult, index: number) => boolean = () => true,
 ): Promise<void> {
   const there = ends.every(({ replaces }) => replaces) ? [] : await results.glance(ends.map(({ id }) => id));
   const wanted = ends.filter((end, index) => {

@@ -5,14 +5,14 @@ import { isCopy } from '#core/celery/result-copy.ts';
 import { mayHaveEnded } from '#core/celery/result-meta.ts';
 import type { Hearing, ResultListener, ResultStore } from '#io/results/result-store.ts';
 import type { RunBroker, RunPorts } from '../ports/run-ports.ts';
-import type { GivenIds } from './given-ids.ts';
+import type { ClientIdRegistry } from './given-ids.ts';
 
 /** Returns the ports with client ids translated. */
-export function translatingPorts(ports: RunPorts, ids: GivenIds): RunPorts {
+export function translatingPorts(ports: RunPorts, ids: ClientIdRegistry): RunPorts {
   return { ...ports, results: translatingResults(ports, ids), broker: translatingBroker(ports.broker, ids) };
 }
 
-function translatingResults(ports: RunPorts, ids: GivenIds): ResultStore {
+function translatingResults(ports: RunPorts, ids: ClientIdRegistry): ResultStore {
   const { results } = ports;
   return {
     store: (writes) => results.store(writes),
@@ -40,13 +40,13 @@ interface ResultReader<Found> {
  */
 function underEitherId<Found>(
   some: readonly string[],
-  ids: GivenIds,
+  ids: ClientIdRegistry,
   { look, headOf }: ResultReader<Found>,
 ): Promise<readonly (Found | undefined)[]> {
   if (ids.isEmpty) return look(some);
   return look(some).then(async (own) => {
     const open = some.flatMap((id, at) => {
-      const [givenId, found] = [ids.givenIdOf(id), own[at]];
+      const [givenId, found] = [ids.clientIdOf(id), own[at]];
       return givenId === undefined || (found !== undefined && mayHaveEnded(headOf(found))) ? [] : [{ at, givenId }];
     });
     const others = open.length === 0 ? [] : await look(open.map(({ givenId }) => givenId));
@@ -63,7 +63,7 @@ const narrowAfterMs = 60_000;
  * Subscribes to results. A client id may be any string, so while one is in use the subscription covers all results,
  * including those of plain tasks.
  */
-function hearing(listener: ResultListener, { results, clock }: RunPorts, ids: GivenIds): Hearing {
+function hearing(listener: ResultListener, { results, clock }: RunPorts, ids: ClientIdRegistry): Hearing {
   const translating: ResultListener = {
     missed: () => listener.missed(),
     onResult: (id, text) => {
@@ -98,8 +98,8 @@ function hearing(listener: ResultListener, { results, clock }: RunPorts, ids: Gi
   };
 }
 
-function translatingBroker(broker: RunBroker, ids: GivenIds): RunBroker {
-  const onWire = (id: string): string => ids.givenIdOf(id) ?? id;
+function translatingBroker(broker: RunBroker, ids: ClientIdRegistry): RunBroker {
+  const onWire = (id: string): string => ids.clientIdOf(id) ?? id;
   /**
    * Adds the client ids. A revoke names the encoded id beside the client id, which is how the operator and the launcher
    * distinguish it from a client's revoke; that one also stops later attempts. Pairs come first, so that no request is

@@ -6,7 +6,7 @@ import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId, encodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { decodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
 import { endsStep, goesOn, observeAttemptEvent } from '#core/workflow/decide/observe-note.ts';
-import { isWithinGivenUp } from '#core/workflow/state/given-up.ts';
+import { isWithinAborted } from '#core/workflow/state/given-up.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
 import { readAttemptEvents } from '../ports/attempt-notes.ts';
@@ -115,7 +115,7 @@ export class HoldersWord {
     const view = this.#parts.find(fields?.run48 ?? '')?.run.view;
     if (fields === undefined || view?.state.cancelled !== '') return true;
     return (
-      taskSlotOf(view.plan, view.state.maps, fields) !== undefined && isWithinGivenUp(view.plan, view.state, fields)
+      taskSlotOf(view.plan, view.state.maps, fields) !== undefined && isWithinAborted(view.plan, view.state, fields)
     );
   }
 

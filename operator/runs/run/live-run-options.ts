@@ -3,7 +3,7 @@
 import type { Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
-import type { GivenIds } from '../given-ids/given-ids.ts';
+import type { ClientIdRegistry } from '../given-ids/given-ids.ts';
 import type { InboxBudget } from '../memory/inbox-room.ts';
 import type { Router } from '../ports/route.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
@@ -36,7 +36,7 @@ export interface LiveRunPorts
       | 'tracing'
       | 'revoked'
     > {
-  readonly givenIds: GivenIds;
+  readonly clientIds: ClientIdRegistry;
   /** The clock of the run's Redis. */
   readonly storeClock: Pick<StoreClock, 'nowMs' | 'latestMs'>;
   readonly window: Backpressure;

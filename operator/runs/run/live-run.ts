@@ -10,8 +10,8 @@ import type { Observation } from '#core/workflow/decide/observation.ts';
 import { lostWithResults } from '#core/workflow/decide/gone-results.ts';
 import { usesCache } from '#core/cache/uses-cache.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
-import { GivenEnds } from '../given-ids/given-ends.ts';
-import { GivenOfRun } from '../given-ids/given-of-run.ts';
+import { ClientIdResults } from '../given-ids/given-ends.ts';
+import { RunClientIds } from '../given-ids/given-of-run.ts';
 import { askedChange, askedItemRound, mayTryAgain } from './asked-change.ts';
 import { isPaused } from '../ports/paused-run.ts';
 import { InFlight } from '../window/in-flight.ts';
@@ -56,8 +56,8 @@ export class LiveRun {
   readonly inbox: Inbox;
   readonly reported: ReportedTasks;
   readonly supplies: Supplies;
-  readonly given: GivenOfRun;
-  readonly givenEnds: GivenEnds;
+  readonly given: RunClientIds;
+  readonly clientIdResults: ClientIdResults;
   /** Undefined if no task has `cache`. */
   readonly cache: RunCache | undefined;
   #mayBeStale = false;
@@ -76,10 +76,10 @@ export class LiveRun {
     this.#memory = new RunMemory(options.plan, options.stored, context);
     this.supplies = new Supplies({ key: options.key, memory: this.#memory, store: ports.store, room: memory.work });
     this.#inFlight = new InFlight(options.key.uid, ports.window);
-    this.given = new GivenOfRun(this, ports);
-    this.givenEnds = new GivenEnds(this, options.router, ports);
+    this.given = new RunClientIds(this, ports);
+    this.clientIdResults = new ClientIdResults(this, options.router, ports);
     this.cache = usesCache(this.plan) ? new RunCache(this, ports) : undefined;
-    ports.givenIds.takeRecorded(this);
+    ports.clientIds.takeRecorded(this);
     this.#countInFlight();
   }
 
@@ -164,8 +164,8 @@ export class LiveRun {
       this.taskReports.clear();
     }
     this.#memory.adopt(stored);
-    this.#ports.givenIds.takeRecorded(this);
-    this.givenEnds.onRecorded();
+    this.#ports.clientIds.takeRecorded(this);
+    this.clientIdResults.onRecorded();
     this.cache?.doubt();
     this.#mayBeStale = false;
     this.#countInFlight();
@@ -246,9 +246,9 @@ export class LiveRun {
     if (isEmpty) this.#mayBeStale = false;
     else {
       await storeFailures(planned.prerequisites, this.#ports);
-      if (planned.givenIds.length > 0) await this.#ports.results.forget(planned.givenIds, { onlyEnded: true });
+      if (planned.clientIds.length > 0) await this.#ports.results.forget(planned.clientIds, { onlyEnded: true });
       outcome = await this.#write({ fence, rev: this.rev, ...changes }, seen);
-      this.givenEnds.onRecorded(changes.records);
+      this.clientIdResults.onRecorded(changes.records);
       const { before } = decision;
       if (isDone(outcome)) this.reported.report(this, { before, decidedAtTicks, ...changes, ...planned }, routeOf);
     }

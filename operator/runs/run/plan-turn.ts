@@ -16,7 +16,7 @@ export interface PlannedPass {
   /** Failures that must be in the result store before the messages are published. */
   readonly prerequisites: readonly StoredFailure[];
   /** Client ids whose old results must be removed before the messages are published. */
-  readonly givenIds: readonly string[];
+  readonly clientIds: readonly string[];
   /** The attempts whose messages are among the changes. */
   readonly published: readonly DueAttempt[];
   /** Granted attempts that wait for texts from the store. They keep their permits. */
@@ -47,7 +47,7 @@ export function planPass(
 ): PlannedPass {
   const { newTag, storeClock } = ports;
   const built = publicationsOf(run, granted, { stranded: due.stranded, newTag, storeClock });
-  const { publishes, unpublished, prerequisites, givenIds, fetch } = built;
+  const { publishes, unpublished, prerequisites, clientIds, fetch } = built;
   const published = granted.filter((each) => !unpublished.has(each));
   const changes = {
     records: [...decision.records, ...built.records],
@@ -59,7 +59,7 @@ export function planPass(
     changes,
     isEmpty: Object.values(changes).every(({ length }) => length === 0),
     prerequisites,
-    givenIds,
+    clientIds,
     published,
     awaitingTexts: [...fetch.keys()],
     notSent: [...unpublished].filter((each) => !fetch.has(each)),

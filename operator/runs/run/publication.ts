@@ -18,7 +18,7 @@ import type { LeftTexts } from '#core/workflow/state/left-texts.ts';
 import { failureOfValue } from '#core/workflow/values/value-failure.ts';
 import { encodeOutboxEntry } from '#io/brokers/outbox-entry.ts';
 import { revokedFailure } from '../given-ids/revoked-ids.ts';
-import type { GivenOfRun } from '../given-ids/given-of-run.ts';
+import type { RunClientIds } from '../given-ids/given-of-run.ts';
 import type { HeavyWork } from '../memory/heavy-work.ts';
 import type { Outbox } from './outbox.ts';
 import type { ReportedTasks } from './reported-tasks.ts';
@@ -35,7 +35,7 @@ export interface Publications {
   /**
    * The client ids that these messages carry. Old results under them must be removed before the messages are published.
    */
-  readonly givenIds: readonly string[];
+  readonly clientIds: readonly string[];
   /** The attempts that are not published: they failed, must wait, or do not fit into this call. */
   readonly unpublished: ReadonlySet<DueAttempt>;
   /** The slots of tasks that must run again, because unpublished attempts need their results and those are lost. */
@@ -53,7 +53,7 @@ export interface PublishingRun {
   readonly outbox: Pick<Outbox, 'hasCapacity'>;
   readonly supplies: { readonly work: Pick<HeavyWork, 'covers'> };
   readonly reported: Pick<ReportedTasks, 'trace'>;
-  readonly given: Pick<GivenOfRun, 'take' | 'revokeOf'>;
+  readonly given: Pick<RunClientIds, 'take' | 'revokeOf'>;
 }
 
 export interface PublicationPorts {
@@ -98,7 +98,7 @@ export function publicationsOf(
     publishes: [] as Publish[],
     records: stranded.map((at) => dueSince(context, at)),
     prerequisites: [] as StoredFailure[],
-    givenIds: [] as string[],
+    clientIds: [] as string[],
     unpublished: new Set<DueAttempt>(),
     runAgain: new Set<number>(),
     fetch: new Map<DueAttempt, LeftTexts>(),
@@ -121,12 +121,12 @@ export function publicationsOf(
 }
 
 function addPublished(
-  made: { readonly publishes: Publish[]; readonly prerequisites: StoredFailure[]; readonly givenIds: string[] },
+  made: { readonly publishes: Publish[]; readonly prerequisites: StoredFailure[]; readonly clientIds: string[] },
   { publish, prerequisite, givenId }: Published,
 ): void {
   made.publishes.push(publish);
   if (prerequisite !== undefined) made.prerequisites.push(prerequisite);
-  if (givenId !== undefined) made.givenIds.push(givenId);
+  if (givenId !== undefined) made.clientIds.push(givenId);
 }
 
 interface Lacking {

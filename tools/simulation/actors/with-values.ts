@@ -1,7 +1,7 @@
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { goesToStore, joinHeader, joinOf } from '#core/celery/join-header.ts';
-import { givenValuesHeader, markKey, referenceText } from '#core/celery/large-value.ts';
+import { referenceArgumentsHeader, markKey, referenceText } from '#core/celery/large-value.ts';
 import { resolvedText } from '#core/celery/list-parts.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { goneResults } from '#core/connection/value-store-refusals.ts';
@@ -16,7 +16,7 @@ export function withValues(
   message: TaskMessage,
   run: (message: TaskMessage) => Performed,
 ): Performed | Promise<Performed> {
-  if (!message.headers.has(givenValuesHeader) && !message.headers.has(joinHeader)) return run(message);
+  if (!message.headers.has(referenceArgumentsHeader) && !message.headers.has(joinHeader)) return run(message);
   return given(around, message).then((whole) =>
     whole === undefined ? gone(message.id) : stored(around, message, run(whole)),
   );
@@ -26,7 +26,7 @@ class Gone extends Error {}
 
 /** Undefined if Redis has lost results of a list. */
 async function given({ results, values }: Around, message: TaskMessage): Promise<TaskMessage | undefined> {
-  const [mark = ''] = JSON.parse(message.headers.get(givenValuesHeader) ?? '[]') as readonly string[];
+  const [mark = ''] = JSON.parse(message.headers.get(referenceArgumentsHeader) ?? '[]') as readonly string[];
   const kept = async (fields: readonly string[]): Promise<readonly JsonText[]> => {
     const texts = (await results.data.joins.kept(runOf(message), fields)).filter((text) => text !== undefined);
     if (texts.length < fields.length) throw new Gone();

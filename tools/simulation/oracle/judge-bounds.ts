@@ -1,7 +1,7 @@
 import type { Plan } from '#core/canvas/plan.ts';
 import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import { begunMapsOf, type BegunMap } from '#core/workflow/state/begun-map.ts';
-import { hasGivenUp } from '#core/workflow/state/given-up.ts';
+import { hasAborted } from '#core/workflow/state/given-up.ts';
 import { forEachTaskSlot, slotOf } from '#core/workflow/state/layout.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { isInFlight, slotStateAt, type SlotState } from '#core/workflow/state/slots.ts';
@@ -22,7 +22,7 @@ export function judgeGivenUp({ workflow: { plan }, request, after }: JudgedChang
   for (const { at, isCleanUp } of request.publishes) {
     const { step, member } = stepMemberOfSlot(after.maps, at);
     for (let { parent } = plan.steps[step]!; parent !== -1 && !isCleanUp; { parent } = plan.steps[parent]!) {
-      const isKept = !hasGivenUp(after.slots, slotOf(plan, after.maps, parent, member));
+      const isKept = !hasAborted(after.slots, slotOf(plan, after.maps, parent, member));
       findings.hold('P6', isKept, () => `${step}/${member} was sent though an element around it had given up`);
     }
   }

@@ -2,7 +2,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
 import { begunMapAt } from '#core/workflow/state/begun-map.ts';
 import { decodeFailure } from '#core/workflow/state/failure.ts';
-import { hasGivenUp } from '#core/workflow/state/given-up.ts';
+import { hasAborted } from '#core/workflow/state/given-up.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import { isInFlight, type Slot } from '#core/workflow/state/slots.ts';
 import { ResultLost } from '#core/workflow/state/value-errors.ts';
@@ -35,7 +35,7 @@ export function judgeRun(ended: EndedRun): string {
     isCancelled,
     hasMembers: (step, member) => begunMapAt(workflow.plan, stored.maps, { step, member }) !== undefined,
     chunksOf: (step, member) => sortedChunks(ended, step, member),
-    hasGivenUp: (step, member) => hasGivenUp(stored.slots, slotOf(workflow.plan, stored.maps, step, member)),
+    hasGivenUp: (step, member) => hasAborted(stored.slots, slotOf(workflow.plan, stored.maps, step, member)),
   });
   judgeStates(ended, evaluation, reference);
   judgeCalls(ended, reference);

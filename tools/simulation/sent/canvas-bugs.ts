@@ -1,6 +1,6 @@
 import { CanvasRunRegistry } from '#operator/objectless/objectless-runs.ts';
 import { WorkedTimes } from '#operator/objectless/worked-times.ts';
-import { GivenEnds } from '#operator/runs/given-ids/given-ends.ts';
+import { ClientIdResults } from '#operator/runs/given-ids/given-ends.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import { replaced } from '../replaced.ts';
 import { drivenWorlds } from './aimed-faults.ts';
@@ -25,8 +25,8 @@ export const canvasBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'only workers store an end under the ids that a client gave',
     within: 20,
     options: {
-      ...drivenWorlds([], { givenIds: 1, cancels: 1 }),
-      spoil: () => replaced(GivenEnds.prototype, 'store', () => () => Promise.resolve(true)),
+      ...drivenWorlds([], { clientIds: 1, cancels: 1 }),
+      spoil: () => replaced(ClientIdResults.prototype, 'store', () => () => Promise.resolve(true)),
     },
   },
 };

@@ -64,11 +64,11 @@ export class CeleryClient {
 
   #draw(name: string): CanvasCase {
     const chance = this.#chance;
-    const { givenIds, failures, cancels, promotions, retries, handlers, isBurst } = this.#sent;
+    const { clientIds, failures, cancels, promotions, retries, handlers, isBurst } = this.#sent;
     const isCancelled = chance.happens(cancels);
     const canvas = drawSentCanvas(chance, {
       name,
-      givesIds: chance.happens(givenIds),
+      givesIds: chance.happens(clientIds),
       isEndless: isCancelled,
       isWide: isBurst && !isCancelled,
       retries,

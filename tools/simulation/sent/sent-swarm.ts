@@ -30,7 +30,7 @@ export interface SentSwarm {
   readonly asCelery?: boolean;
   /** How likely each of these is, for a canvas. */
   readonly direct: number;
-  readonly givenIds: number;
+  readonly clientIds: number;
   readonly failures: number;
   readonly cancels: number;
   readonly promotions: number;
@@ -72,7 +72,7 @@ export function withSentCanvases<Swarm extends Drawn>(chance: Chance, drawn: Swa
     hasOldWorkers: chance.happens(0.1),
     handlers: chance.pick([0, 0.3]),
     direct: chance.pick([0, 0.5, 1]),
-    givenIds: chance.pick([0, 0.5, 1]),
+    clientIds: chance.pick([0, 0.5, 1]),
     failures: chance.pick([0, 0.3]),
     cancels: chance.pick([0, 0, 0.4]),
     promotions: chance.pick([0, 0.5]),
