@@ -27,7 +27,7 @@ export const REPLACEMENT_LEASE_MS: number = 60 * 60_000;
 export const CANCELLED_LEASE_MS = 30_000;
 
 /** The interval at which a worker polls a unique call. A task that ends sooner is never polled. */
-export const SURVIVOR_POLL_MS = 1_000;
+export const PRIMARY_POLL_MS = 1_000;
 
 /** A worker stops polling its oldest idle calls beyond this number. */
 export const MAX_WATCHED_CALLS = 10_000;

@@ -17,13 +17,13 @@ interface Stored {
 
 /** The results to store. A duplicate that has ended, or that already shows the primary's state, gets none. */
 export function stateCopiesOf(
-  survivor: Stored,
+  primary: Stored,
   merged: readonly (Stored & { readonly isRevoked: boolean })[],
   nowMs: number,
 ): readonly { readonly id: string; readonly text: string }[] {
-  const state = sharedStateOf(survivor.text);
+  const state = sharedStateOf(primary.text);
   if (state === undefined) return [];
-  const mergedInto = survivor.id;
+  const mergedInto = primary.id;
   return merged.flatMap(({ id, text: stored, isRevoked }) => {
     const text = isRevoked
       ? revokedText(id, nowMs, mergedInto)

@@ -5,7 +5,7 @@ import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { ResultWrite } from '../results/result-store.ts';
 import type { Census } from './census.ts';
 import type { Delivery } from './delivery.ts';
-import type { RunningSurvivors, SurvivorEnd } from './key-lines/key-lines.ts';
+import type { RunningPrimaries, PrimaryEnd } from './key-lines/key-lines.ts';
 import type { WorkerSchedule } from './schedule.ts';
 
 /** A message to be sent to a queue. */
@@ -191,9 +191,9 @@ export interface Consumer {
    */
   publishAhead?(settlement: Settlement): void;
   /** Passes the outcome of a primary call to its duplicates. Call it before `settle`. It is idempotent. */
-  endSurvivor(end: SurvivorEnd): Promise<void>;
+  endPrimary(end: PrimaryEnd): Promise<void>;
   /** Absent if the broker does not deduplicate calls. */
-  readonly survivors?: RunningSurvivors | undefined;
+  readonly survivors?: RunningPrimaries | undefined;
   /** Requeues messages whose tasks have not started at the front of their queues, unchanged and in order. */
   handBack(deliveries: readonly Delivery[]): Promise<void>;
   /**

@@ -114,7 +114,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     REPLACED_CALLS_HEADER: survivor.replacedCallsHeader,
     MERGED_INTO_FIELD: survivor.mergedIntoField,
     REVOKE_UNIQUE_COMMAND: survivor.revokeUniqueCommand,
-    SURVIVOR_POLL_MS: survivor.SURVIVOR_POLL_MS,
+    SURVIVOR_POLL_MS: survivor.PRIMARY_POLL_MS,
     MAX_WATCHED_CALLS: survivor.MAX_WATCHED_CALLS,
     MAX_COPIED_STATE_BYTES: survivor.MAX_COPIED_STATE_BYTES,
     COPY_RESULTS_HEADER: copyResultsHeader,

@@ -7,7 +7,7 @@ import {
   CANCELLED_LEASE_MS,
   REPLACEMENT_LEASE_MS,
   replacedCallsHeader,
-  SURVIVOR_POLL_MS,
+  PRIMARY_POLL_MS,
 } from '#core/celery/running-survivor.ts';
 import { unbegunHeader, yieldedHeader } from '#core/celery/redelivery.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
@@ -141,7 +141,7 @@ const constants: Readonly<Record<string, number | string>> = {
   REPLACED_CALLS_HEADER: replacedCallsHeader,
   REPLACEMENT_LEASE_MS,
   CANCELLED_LEASE_MS,
-  SURVIVOR_POLL_MS,
+  SURVIVOR_POLL_MS: PRIMARY_POLL_MS,
   CANVAS_RECORD_KEY: new RunKeys('').record(''),
   RECORD_SECONDS: afterlifeSeconds,
   TOMBSTONE_SECONDS: tombstoneSeconds,

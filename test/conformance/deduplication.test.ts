@@ -17,7 +17,7 @@ async function lab(rules: Rules) {
   const finish = async (deliveries: readonly Delivery[]): Promise<void> => {
     for (const each of deliveries) {
       const [header, id] = [headerOf(each, uniqueHeader), idsOf([each])];
-      if (header !== '') await opened.lines.endSurvivor({ header, id, outcome: () => id });
+      if (header !== '') await opened.lines.endPrimary({ header, id, outcome: () => id });
     }
     await worker.end(deliveries);
   };

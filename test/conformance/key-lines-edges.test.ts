@@ -29,7 +29,7 @@ describe('no older call runs after the newest', () => {
     [first, 'v2', ''],
   ])('with %j, an outcome that cannot be shared lets %s go on', async (rule, next, outcome) => {
     const { lines, one, survivor } = await running({ unique: [rule] }, ['v1', 'v2', 'v3']);
-    await lines.endSurvivor({ ...survivor, outcome: () => 'why', isUnshared: true });
+    await lines.endPrimary({ ...survivor, outcome: () => 'why', isUnshared: true });
     const taken = await one.claim(9);
     expect([idsOf(taken), headerOf(taken[0], mergedHeader)]).toEqual([next, outcome]);
   });
@@ -41,14 +41,14 @@ describe('no older call runs after the newest', () => {
     await setRules({ unique: [last, { task: 'other' }] });
     await tend();
     expect(idsOf(await one.claim(9))).toBe(where === 'runs' ? '' : 'v3');
-    await lines.endSurvivor({ ...survivor, outcome: () => 'done' });
+    await lines.endPrimary({ ...survivor, outcome: () => 'done' });
     expect((await one.claim(9)).map((each) => headerOf(each, mergedHeader))).toEqual(['done', 'done']);
   });
 });
 
 test('the number of merged calls does not fall when one of them has to run', async () => {
   const { lines, survivor, tend } = await running({ unique: [first] }, ids(3));
-  await lines.endSurvivor({ ...survivor, outcome: undefined });
+  await lines.endPrimary({ ...survivor, outcome: undefined });
   expect(await tend()).toMatchObject({ merged: 2 });
 });
 
@@ -88,7 +88,7 @@ describe('a start of the rate of a key', () => {
 describe('one call does a bounded amount of work', () => {
   test('after merged calls were withdrawn whose survivor had ended', async () => {
     const { lines, one, survivor, tend } = await running({ unique: [first] }, [...ids(1_500), 'stays']);
-    await lines.endSurvivor({ ...survivor, outcome: () => 'done' });
+    await lines.endPrimary({ ...survivor, outcome: () => 'done' });
     await lines.withdraw('jobs', ids(1_500));
     expect(await lines.tend('jobs', 0)).toMatchObject({ hasWorkLeft: true });
     await tend();
@@ -97,7 +97,7 @@ describe('one call does a bounded amount of work', () => {
 
   test('when the rule goes after that, and no outcome or key of Redis is lost or left', async () => {
     const { lines, one, survivor, tend, setRules, client } = await running({ unique: [first] }, ids(3_000));
-    await lines.endSurvivor({ ...survivor, outcome: () => 'done' });
+    await lines.endPrimary({ ...survivor, outcome: () => 'done' });
     await lines.withdraw('jobs', ids(3_000).toSpliced(1_500, 1));
     await setRules({});
     await tend();
@@ -107,7 +107,7 @@ describe('one call does a bounded amount of work', () => {
 
   test('when merged calls return to the queue with a long outcome', async () => {
     const { lines, survivor, setRules } = await running({ unique: [first] }, ids(5));
-    await lines.endSurvivor({ ...survivor, outcome: () => 'x'.repeat(300_000) });
+    await lines.endPrimary({ ...survivor, outcome: () => 'x'.repeat(300_000) });
     await setRules({});
     expect(await lines.tend('jobs', 0)).toMatchObject({ parked: 3 });
   });

@@ -133,7 +133,7 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     expect(await lost).toBe('lost');
     const taken = await next(worker);
     expect(idsOf(taken)).toBe('a1');
-    await lines.endSurvivor({ header: headerOf(taken[0], uniqueHeader), id: 'a1', outcome: () => 'done' });
+    await lines.endPrimary({ header: headerOf(taken[0], uniqueHeader), id: 'a1', outcome: () => 'done' });
     const merged = await worker.claim(9);
     expect([idsOf(merged), headerOf(merged[0], mergedHeader)]).toEqual(['a2', 'done']);
   });
@@ -151,7 +151,7 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     });
     await client.config('SET', 'maxmemory', '1');
     const [survivor] = await worker.claim(9);
-    await lines.endSurvivor({ header: headerOf(survivor, uniqueHeader), id: 'a1', outcome: () => '{}' });
+    await lines.endPrimary({ header: headerOf(survivor, uniqueHeader), id: 'a1', outcome: () => '{}' });
     expect(idsOf(await worker.claim(9))).toBe('a2');
   });
 

@@ -154,7 +154,7 @@ describe('unique', () => {
     await one.end(first);
     const [retry] = await one.claim(9);
     expect([messageId(retry?.text ?? ''), headerOf(retry, 'retries')]).toEqual(['one', 1]);
-    await lines.endSurvivor({ header: headerOf(retry, uniqueHeader), id: 'one', outcome: () => '{"result":1.0}' });
+    await lines.endPrimary({ header: headerOf(retry, uniqueHeader), id: 'one', outcome: () => '{"result":1.0}' });
     const merged = await one.claim(9);
     expect(idsOf(merged)).toBe('two three');
     expect(headerOf(merged[1], mergedHeader)).toBe('{"result":1.0}');
@@ -192,7 +192,7 @@ describe('unique', () => {
     const taken = await one.claim(9);
     await one.end(taken);
     await one.claim(9);
-    await lines.endSurvivor({ header: headerOf(taken[0], uniqueHeader), id: 'one', outcome: () => '{}' });
+    await lines.endPrimary({ header: headerOf(taken[0], uniqueHeader), id: 'one', outcome: () => '{}' });
     expect(await client.keys('arp:lines:*')).toEqual(['arp:lines:jobs$state']);
     await send([call('two')]);
     expect(await tend()).toMatchObject({ startable: 1, merged: 0 });
@@ -206,9 +206,9 @@ describe('unique', () => {
     await send([call('v2', '[7, 2]'), call('v3', '[7, 3]'), call('v4', '[7, 4]')]);
     expect(idsOf(await one.claim(9))).toBe('');
     const header = headerOf(first, uniqueHeader);
-    await lines.endSurvivor({ header, id: 'v1', outcome: () => '{}' });
+    await lines.endPrimary({ header, id: 'v1', outcome: () => '{}' });
     expect(idsOf(await one.claim(9))).toBe('v4');
-    await lines.endSurvivor({ header, id: 'v4', outcome: undefined });
+    await lines.endPrimary({ header, id: 'v4', outcome: undefined });
     expect(idsOf(await one.claim(9))).toBe('v3');
   });
 
@@ -219,7 +219,7 @@ describe('unique', () => {
     const first = await one.claim(9);
     await send([call('v2', '[7, 2]')]);
     expect(idsOf(await one.claim(9))).toBe('');
-    await lines.endSurvivor({ header: headerOf(first[0], uniqueHeader), id: 'v1', outcome: () => '{}' });
+    await lines.endPrimary({ header: headerOf(first[0], uniqueHeader), id: 'v1', outcome: () => '{}' });
     await one.handBack(first);
     expect(idsOf(await one.claim(9))).toBe('v2');
   });
@@ -233,7 +233,7 @@ describe('unique', () => {
       if (when === 'before') await send([call('v2')]);
       await broker.retire('dying', 'Stopped');
       await tend();
-      await lines.endSurvivor({ header: headerOf(first, uniqueHeader), id: 'v1', outcome: () => '{"result":1}' });
+      await lines.endPrimary({ header: headerOf(first, uniqueHeader), id: 'v1', outcome: () => '{"result":1}' });
       if (when === 'after') await send([call('v2')]);
       const taken = await (await worker()).claim(9);
       const outcomes = Object.fromEntries(taken.map((each) => [idsOf([each]), headerOf(each, mergedHeader)]));
@@ -245,7 +245,7 @@ describe('unique', () => {
     const { send, worker, lines, setRules, tend, client } = await lab({ unique: [{ task: 'work' }] });
     await send([call('one'), call('two')]);
     const [first] = await (await worker()).claim(9);
-    await lines.endSurvivor({ header: headerOf(first, uniqueHeader), id: 'one', outcome: () => '{}' });
+    await lines.endPrimary({ header: headerOf(first, uniqueHeader), id: 'one', outcome: () => '{}' });
     await lines.withdraw('jobs', ['two']);
     await setRules({});
     await tend();
@@ -259,7 +259,7 @@ describe('unique', () => {
     const [first] = await one.claim(9);
     await send([call('next', '[]', '{}', { parent_id: 'first' })]);
     expect(idsOf(await one.claim(9))).toBe('');
-    await lines.endSurvivor({ header: headerOf(first, uniqueHeader), id: 'first', outcome: () => '{}' });
+    await lines.endPrimary({ header: headerOf(first, uniqueHeader), id: 'first', outcome: () => '{}' });
     const [next] = await one.claim(9);
     expect([messageId(next?.text ?? ''), headerOf(next, mergedHeader)]).toEqual(['next', '']);
   });
@@ -337,7 +337,7 @@ describe('over time', () => {
     expect(headerOf(survivor, uniqueHeader)).not.toBe(headerOf(other, uniqueHeader));
     await send([call('same')]);
     await tend();
-    await lines.endSurvivor({ header: headerOf(survivor, uniqueHeader), id: 'same', outcome: () => 'done' });
+    await lines.endPrimary({ header: headerOf(survivor, uniqueHeader), id: 'same', outcome: () => 'done' });
     expect((await one.claim(9)).map((each) => headerOf(each, mergedHeader))).toEqual(['done', 'done']);
   });
 
@@ -346,7 +346,7 @@ describe('over time', () => {
     const one = await worker();
     await send(['one', 'two', 'three', 'four'].map((id) => call(id)));
     const header = headerOf((await one.claim(9))[0], uniqueHeader);
-    await lines.endSurvivor({ header, id: 'one', outcome: () => 'x'.repeat(2.5 * 2 ** 20) });
+    await lines.endPrimary({ header, id: 'one', outcome: () => 'x'.repeat(2.5 * 2 ** 20) });
     expect([idsOf(await one.claim(9)), idsOf(await one.claim(9))]).toEqual(['two three', 'four']);
   });
 
@@ -376,7 +376,7 @@ describe('over time', () => {
     for (let ended = 0; ended < 11_000;) {
       const taken = await one.claim(500);
       const ends = taken.map((each) => ({ header: headerOf(each, uniqueHeader), id: idsOf([each]) }));
-      await Promise.all(ends.map((each) => lines.endSurvivor({ ...each, outcome: () => '{}' })));
+      await Promise.all(ends.map((each) => lines.endPrimary({ ...each, outcome: () => '{}' })));
       await one.end(taken);
       ended += taken.length;
     }

@@ -112,7 +112,7 @@ describe('a search', () => {
       s1: { reason: 'Debounce', soonestMs: expect.closeTo(3_600_000, -6) as number },
       s2: { reason: 'Merged', survivor: 's1' },
     });
-    await lines.endSurvivor({ header: headerOf(f1, uniqueHeader), id: 'f1', outcome: () => '{}' });
+    await lines.endPrimary({ header: headerOf(f1, uniqueHeader), id: 'f1', outcome: () => '{}' });
     expect(factsOf(await searchAll(waiting))['f2']).toEqual({ reason: 'Outcome', key: '' });
   });
 

@@ -49,7 +49,7 @@ describe('a replacement', () => {
     await replace();
     await pass(almost);
     expect(idsOf(await claim())).toBe('');
-    expect(await lines.pollSurvivor(survivor, isActive)).toMatchObject({ status: 'Away' });
+    expect(await lines.pollPrimary(survivor, isActive)).toMatchObject({ status: 'Away' });
     await pass(almost);
     expect(idsOf(await claim())).toBe(next);
   });
@@ -57,7 +57,7 @@ describe('a replacement', () => {
   test('of which a member was revoked has a short lease', async () => {
     const { lines, survivor, pass, replace, claim } = await running(calls(1));
     await replace();
-    await lines.endSurvivor({ ...survivor, outcome: undefined, isMember: true });
+    await lines.endPrimary({ ...survivor, outcome: undefined, isMember: true });
     expect(idsOf(await claim())).toBe('');
     await pass(CANCELLED_LEASE_MS);
     expect(idsOf(await claim())).toBe('m0');
@@ -67,12 +67,12 @@ describe('a replacement', () => {
     const { lines, survivor, replace, client } = await running([]);
     await replace();
     await lines.revokeUnique('one');
-    await lines.endSurvivor({ ...survivor, outcome: undefined });
+    await lines.endPrimary({ ...survivor, outcome: undefined });
     const revoked = { status: 'Revoked', replacedAt: expect.any(Number) as number };
-    expect(await lines.pollSurvivor(survivor, false)).toEqual(revoked);
+    expect(await lines.pollPrimary(survivor, false)).toEqual(revoked);
     await client.zincrby(new BrokerKeys('').revoked, -2 * CANCELLED_LEASE_MS, '\nreplaced one');
-    expect(await lines.pollSurvivor(survivor, true)).toEqual(revoked);
-    expect(await lines.pollSurvivor(survivor, false)).toEqual({ status: 'Ended' });
+    expect(await lines.pollPrimary(survivor, true)).toEqual(revoked);
+    expect(await lines.pollPrimary(survivor, false)).toEqual({ status: 'Ended' });
   });
 });
 
@@ -81,7 +81,7 @@ describe('a poll', () => {
     const { lines, survivor, pass } = await running(calls(500));
     const seen = new Set<string>();
     for (let polls = 0; polls < 3; polls += 1) {
-      const { merged = [] } = await lines.pollSurvivor(survivor, true);
+      const { merged = [] } = await lines.pollPrimary(survivor, true);
       expect([merged.length, merged[0]]).toEqual([200, 'm499']);
       for (const id of merged) seen.add(id);
       await pass(1_000);
@@ -92,7 +92,7 @@ describe('a poll', () => {
   test('leaves out steps of Workflows, and calls that ignore their result', async () => {
     const unwanted = [{ [keyHeader]: 'run/step' }, { ignore_result: true }].map((each) => call('x', '[]', '{}', each));
     const { lines, survivor } = await running([...unwanted, call('plain')]);
-    expect(await lines.pollSurvivor(survivor, true)).toEqual({ status: 'Running', merged: ['plain'] });
+    expect(await lines.pollPrimary(survivor, true)).toEqual({ status: 'Running', merged: ['plain'] });
   });
 });
 
@@ -104,7 +104,7 @@ test('a revoke for all callers spares a later call, also when a slow worker repe
   expect([await lines.revokeUnique('m1'), await lines.revokeUnique('none')]).toEqual([['m1', 'one'], ['none']]);
   const ended = await claim();
   expect([idsOf(ended), JSON.parse(headerOf(ended[0], mergedHeader))]).toMatchObject(['m0 m1', { isRevoked: true }]);
-  await lines.endSurvivor({ ...survivor, outcome: () => 'too late' });
+  await lines.endPrimary({ ...survivor, outcome: () => 'too late' });
   const next = await claim();
   expect([idsOf(next), headerOf(next[0], mergedHeader)]).toEqual(['later', '']);
 });

@@ -295,7 +295,7 @@ describe.concurrent('parking', () => {
     const one = await worker();
     const taken = await claimAll(one, 1);
     const header = new RegExp(`"${uniqueHeader}":"([^"]*)"`).exec(taken[0]?.text ?? '')?.[1] ?? '';
-    await one.endSurvivor({ header, id: 'a1', outcome: () => 'x'.repeat(200_000) });
+    await one.endPrimary({ header, id: 'a1', outcome: () => 'x'.repeat(200_000) });
     await finish(one, taken);
     await setRule(false);
     const [feed, got] = [transport.feed([queue]), [] as { text: string }[]];

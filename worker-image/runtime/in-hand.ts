@@ -21,9 +21,9 @@ import { carry } from './carry.ts';
 import { explainLoss } from './explain-loss.ts';
 import { perform, type PerformPorts } from './perform.ts';
 import type { Received } from './receive.ts';
-import { reportFailedChord, reportSurvivor } from './report-survivor.ts';
+import { reportFailedChord, reportPrimaryEnd } from './report-survivor.ts';
 import { Settler } from './settler.ts';
-import { SurvivorWatcher } from './survivor-watcher.ts';
+import { PrimaryWatcher } from './survivor-watcher.ts';
 import type { TaskEvents } from './task-events.ts';
 import type { TaskRuns } from './task-runs.ts';
 import { logTaskFailure } from './log-failure.ts';
@@ -58,7 +58,7 @@ export class InHand {
   readonly #settler: Settler;
   readonly #performPorts: PerformPorts;
   readonly #attemptEvents: AttemptEventReporter | undefined;
-  readonly #watcher: SurvivorWatcher | undefined;
+  readonly #watcher: PrimaryWatcher | undefined;
   readonly #context: Required<Omit<SettleContext, 'nowMs'>>;
   #busy = 0;
   /**
@@ -80,7 +80,7 @@ export class InHand {
     this.#performPorts = { ...ports, settler: this.#settler, onChordFailure };
     const { survivors } = ports.consumer;
     const terminate = (ids: ReadonlySet<string>): void => void runs.terminate(ids);
-    this.#watcher = survivors && new SurvivorWatcher({ ...ports, survivors, isRevoked, terminate });
+    this.#watcher = survivors && new PrimaryWatcher({ ...ports, survivors, isRevoked, terminate });
     const write = ports.writeAttemptEvents;
     this.#attemptEvents = write && new AttemptEventReporter({ ...ports, write, worker: settings.hostname, pod: settings.pod });
     const arityOf = (task: string): number | undefined => ports.tasks.get(task)?.arity;
@@ -240,10 +240,10 @@ export class InHand {
     const context = this.#now();
     const native = settle(message, outcome, context);
     const step = stepEndOf(message, outcome, native, context);
-    const leavings = namingSurvivor(step === undefined ? native : step.settled(await this.#claim(step)), mergedInto);
+    const leavings = withMergedInto(step === undefined ? native : step.settled(await this.#claim(step)), mergedInto);
     // This comes before the result is stored: a client that has seen the result and calls again must not be merged into
     // this run.
-    if (isAwaited(message)) await reportSurvivor({ message, outcome, ended: leavings.ended }, ports);
+    if (isAwaited(message)) await reportPrimaryEnd({ message, outcome, ended: leavings.ended }, ports);
     await perform(delivery, message, leavings, { ports: this.#performPorts, context });
     // Events come last, so that whoever receives one finds the result.
     reportEnd(leavings.ended);
@@ -260,7 +260,7 @@ export class InHand {
   }
 }
 
-function namingSurvivor(leavings: Leavings, mergedInto: string | undefined): Leavings {
+function withMergedInto(leavings: Leavings, mergedInto: string | undefined): Leavings {
   if (mergedInto === undefined) return leavings;
   const store = leavings.store.map((meta) => (meta.id === leavings.ended?.id ? { ...meta, mergedInto } : meta));
   return { ...leavings, store };

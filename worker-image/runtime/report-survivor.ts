@@ -18,7 +18,7 @@ const AGAIN_MS = [100, 500, 1_500];
 type ReportPorts = Pick<WorkerPorts, 'consumer' | 'results' | 'log' | 'after'>;
 
 /** A finished task for which a deduplicated call waits. `ended` comes from `settle`. */
-export interface Survivor {
+export interface FinishedPrimary {
   readonly message: TaskMessage;
   readonly outcome: EndOutcome;
   readonly ended: ResultMeta | undefined;
@@ -28,12 +28,12 @@ export interface Survivor {
  * Reports the end of each deduplicated call that ends with this task. Never rejects. Without the report a duplicate
  * runs in place of the primary, so no caller waits in vain.
  */
-export async function reportSurvivor(survivor: Survivor, ports: ReportPorts): Promise<void> {
-  const status = survivor.ended?.status;
+export async function reportPrimaryEnd(primary: FinishedPrimary, ports: ReportPorts): Promise<void> {
+  const status = primary.ended?.status;
   if (status === 'RETRY') return;
-  for (const call of awaitingCallsOf(survivor.message)) {
+  for (const call of awaitingCallsOf(primary.message)) {
     if (call.role === 'Last' || (call.role === 'Step' ? status !== 'SUCCESS' : status === 'REVOKED'))
-      await report(call, () => outcomeFor(call, survivor, ports), ports);
+      await report(call, () => outcomeFor(call, primary, ports), ports);
   }
 }
 
@@ -65,7 +65,7 @@ async function errorOfReport(
       const merged = await makeOutcome();
       const outcome = merged && (() => encodeMergedOutcome(merged));
       const [isUnshared, isMember] = [merged?.isUnshared === true, role === 'Member'];
-      await ports.consumer.endSurvivor({ header, id, outcome, isUnshared, isMember });
+      await ports.consumer.endPrimary({ header, id, outcome, isUnshared, isMember });
       return undefined;
     } catch (error) {
       const waitMs = AGAIN_MS[tries];
@@ -77,7 +77,7 @@ async function errorOfReport(
 
 async function outcomeFor(
   call: AwaitingCall,
-  { message, outcome, ended }: Survivor,
+  { message, outcome, ended }: FinishedPrimary,
   ports: ReportPorts,
 ): Promise<MergedOutcome | undefined> {
   // An equal call would only send the same replacement again.

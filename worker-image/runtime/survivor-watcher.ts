@@ -7,12 +7,12 @@ import { errorText } from '#core/base/error-text.ts';
 import {
   awaitingCallsOf,
   MAX_WATCHED_CALLS,
-  SURVIVOR_POLL_MS,
+  PRIMARY_POLL_MS,
   type AwaitingCall,
 } from '#core/celery/running-survivor.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { revokedText, stateCopiesOf } from '#core/execution/state-copies.ts';
-import type { RunningSurvivors } from '#io/brokers/key-lines/key-lines.ts';
+import type { RunningPrimaries } from '#io/brokers/key-lines/key-lines.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
 const TICK_MS = 200;
@@ -20,7 +20,7 @@ const TICK_MS = 200;
 const BATCH_SIZE = 50;
 
 export interface WatcherPorts extends Pick<WorkerPorts, 'results' | 'log' | 'nowMs' | 'after'> {
-  readonly survivors: Pick<RunningSurvivors, 'pollSurvivor'>;
+  readonly survivors: Pick<RunningPrimaries, 'pollPrimary'>;
   readonly isRevoked: (id: string) => boolean;
   readonly terminate: (ids: ReadonlySet<string>) => void;
 }
@@ -35,7 +35,7 @@ interface Watch {
 
 const keyOf = ({ header, id }: AwaitingCall): string => `${header}\n${id}`;
 
-export class SurvivorWatcher {
+export class PrimaryWatcher {
   readonly #ports: WatcherPorts;
   /** In the order in which they are due. */
   readonly #watches = new Map<string, Watch>();
@@ -70,7 +70,7 @@ export class SurvivorWatcher {
     const known = this.#watches.get(keyOf(call));
     if (known !== undefined) return known;
     if (this.#watches.size >= MAX_WATCHED_CALLS) this.#dropOneIdle();
-    const dueMs = this.#ports.nowMs() + SURVIVOR_POLL_MS;
+    const dueMs = this.#ports.nowMs() + PRIMARY_POLL_MS;
     const watch = { call, running: new Set<TaskMessage>(), dueMs, wasActive: false };
     this.#watches.set(keyOf(call), watch);
     this.#scheduleTick();
@@ -97,7 +97,7 @@ export class SurvivorWatcher {
       due.push(watch);
     }
     for (const watch of due) {
-      watch.dueMs = nowMs + SURVIVOR_POLL_MS;
+      watch.dueMs = nowMs + PRIMARY_POLL_MS;
       this.#watches.delete(keyOf(watch.call));
       this.#watches.set(keyOf(watch.call), watch);
     }
@@ -112,7 +112,7 @@ export class SurvivorWatcher {
     const { call, running } = watch;
     const isActive = watch.wasActive || running.size > 0;
     watch.wasActive = false;
-    const { status, merged = [], replacedAt } = await survivors.pollSurvivor(call, isActive);
+    const { status, merged = [], replacedAt } = await survivors.pollPrimary(call, isActive);
     // A primary that runs in another worker is watched there.
     if ((status === 'Ended' || status === 'Running') && !isActive && running.size === 0)
       this.#watches.delete(keyOf(call));

@@ -27,7 +27,7 @@ export interface KeyQueuesReading {
 }
 
 /** The reply to a worker that polls the state of a long-running primary call. */
-export interface SurvivorPoll {
+export interface PrimaryPoll {
   /**
    * - `Running`: a worker holds the primary's message.
    * - `Away`: the primary is awaiting its retry, or was replaced.
@@ -41,9 +41,9 @@ export interface SurvivorPoll {
 }
 
 /** Polls and revokes running primary calls. Methods throw `BrokerUnavailable` and nothing else. */
-export interface RunningSurvivors {
+export interface RunningPrimaries {
   /** `isActive` is true if this worker has run a task of the call since its last poll. */
-  pollSurvivor(call: Pick<SurvivorEnd, 'header' | 'id'>, isActive: boolean): Promise<SurvivorPoll>;
+  pollPrimary(call: Pick<PrimaryEnd, 'header' | 'id'>, isActive: boolean): Promise<PrimaryPoll>;
   /**
    * Revokes the parked calls that are equal to this one. Returns the ids that must still be revoked with `terminate`.
    */
@@ -51,7 +51,7 @@ export interface RunningSurvivors {
 }
 
 /** Reports that a primary call, a task with the header `uniqueHeader`, has ended permanently. */
-export interface SurvivorEnd {
+export interface PrimaryEnd {
   /** The value of that header. */
   readonly header: string;
   readonly id: string;

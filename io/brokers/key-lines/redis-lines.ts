@@ -7,7 +7,7 @@ import { BrokerKeys, MESSAGES_A_CALL } from '../broker-keys.ts';
 import { endUniqueLua, linesByIdLua, pollSurvivorLua, revokeUniqueLua, tendLinesLua } from '../lua-scripts.ts';
 import { answered } from '../redis/answered.ts';
 import type { QueueLists } from '../redis/queue-lists.ts';
-import type { KeyQueuesReading, RunningSurvivors, SurvivorEnd, SurvivorPoll } from './key-lines.ts';
+import type { KeyQueuesReading, RunningPrimaries, PrimaryEnd, PrimaryPoll } from './key-lines.ts';
 
 const [tend, byId, endUnique] = [redisScript(tendLinesLua), redisScript(linesByIdLua), redisScript(endUniqueLua)];
 const [poll, revoke] = [redisScript(pollSurvivorLua), redisScript(revokeUniqueLua)];
@@ -19,7 +19,7 @@ export interface RedisKeyQueuesOptions {
 }
 
 /** The per-key queues in one Redis (`open-lines.lua`). Methods throw `BrokerUnavailable` and nothing else. */
-export class RedisKeyQueues implements RunningSurvivors {
+export class RedisKeyQueues implements RunningPrimaries {
   readonly #options: RedisKeyQueuesOptions;
 
   constructor(options: RedisKeyQueuesOptions) {
@@ -53,7 +53,7 @@ export class RedisKeyQueues implements RunningSurvivors {
   }
 
   /** Passes the outcome of a primary call to its duplicates. It is idempotent, so it may be repeated after an error. */
-  async endSurvivor({ header, id, outcome, isUnshared = false, isMember = false }: SurvivorEnd): Promise<void> {
+  async endPrimary({ header, id, outcome, isUnshared = false, isMember = false }: PrimaryEnd): Promise<void> {
     const { client, prefix } = this.#options;
     const say = (...how: readonly string[]): Promise<unknown> =>
       answered(endUnique.run(client, [], [prefix, header, id, ...how]));
@@ -61,10 +61,10 @@ export class RedisKeyQueues implements RunningSurvivors {
     else if ((await say('Ended')) === 'Wanted') await say(isUnshared ? 'Unshared' : 'Outcome', outcome());
   }
 
-  async pollSurvivor({ header, id }: Pick<SurvivorEnd, 'header' | 'id'>, isActive: boolean): Promise<SurvivorPoll> {
+  async pollPrimary({ header, id }: Pick<PrimaryEnd, 'header' | 'id'>, isActive: boolean): Promise<PrimaryPoll> {
     const { client, prefix } = this.#options;
     const answer = await answered(poll.run(client, [], [prefix, header, id, isActive ? 'Active' : 'Idle']));
-    return JSON.parse(String(answer)) as SurvivorPoll;
+    return JSON.parse(String(answer)) as PrimaryPoll;
   }
 
   async revokeUnique(id: string): Promise<readonly string[]> {

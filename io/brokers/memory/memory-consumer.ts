@@ -71,7 +71,7 @@ export class MemoryConsumer implements Consumer {
   }
 
   /** This broker does not deduplicate calls. */
-  endSurvivor(): Promise<void> {
+  endPrimary(): Promise<void> {
     return Promise.resolve();
   }
 

@@ -5,7 +5,7 @@ import { processTimers } from '../../process-timers.ts';
 import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { tagHead } from '../delivery-tag.ts';
-import type { RunningSurvivors, SurvivorEnd } from '../key-lines/key-lines.ts';
+import type { RunningPrimaries, PrimaryEnd } from '../key-lines/key-lines.ts';
 import { openRedisConsumer, type RedisConsumer, type RedisConsumerOptions } from '../redis/redis-consumer.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import { ActiveQueues } from './active-queues.ts';
@@ -163,12 +163,12 @@ class ConsumerOnRabbit implements RabbitConsumer {
     this.#taken.release(deliveries.flatMap(({ tag }) => this.#taken.find(tag)));
   }
 
-  get survivors(): RunningSurvivors | undefined {
+  get survivors(): RunningPrimaries | undefined {
     return this.#returned.survivors;
   }
 
-  endSurvivor(end: SurvivorEnd): Promise<void> {
-    return this.#returned.endSurvivor(end);
+  endPrimary(end: PrimaryEnd): Promise<void> {
+    return this.#returned.endPrimary(end);
   }
 
   takeFrom(queues: readonly string[]): void {

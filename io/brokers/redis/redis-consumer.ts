@@ -10,7 +10,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { byTaking, parseTag, podHead } from '../delivery-tag.ts';
-import type { RunningSurvivors, SurvivorEnd } from '../key-lines/key-lines.ts';
+import type { RunningPrimaries, PrimaryEnd } from '../key-lines/key-lines.ts';
 import { RedisKeyQueues } from '../key-lines/redis-lines.ts';
 import { handBackLua, listTagsLua } from '../lua-scripts.ts';
 import { messagePriority } from '../message-text.ts';
@@ -165,12 +165,12 @@ class ConsumerOnRedis implements RedisConsumer {
     if (deaths.length > 0) await this.#clear(deaths);
   }
 
-  get survivors(): RunningSurvivors {
+  get survivors(): RunningPrimaries {
     return this.#keyQueues;
   }
 
-  endSurvivor(end: SurvivorEnd): Promise<void> {
-    return this.#keyQueues.endSurvivor(end);
+  endPrimary(end: PrimaryEnd): Promise<void> {
+    return this.#keyQueues.endPrimary(end);
   }
 
   /** Clears suspects that did not kill the worker. If this fails, they remain suspects for a day at most. */

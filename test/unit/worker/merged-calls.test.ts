@@ -9,12 +9,12 @@ import { keyHeader, onLostHeader } from '#core/celery/task-message.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
 import { settle } from '#core/execution/settle.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
-import type { SurvivorEnd } from '#io/brokers/key-lines/key-lines.ts';
+import type { PrimaryEnd } from '#io/brokers/key-lines/key-lines.ts';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
 import { Delayed, delayedBounds } from '../../../worker-image/runtime/delayed.ts';
 import { LargeValues } from '../../../worker-image/runtime/large-values.ts';
 import { receive } from '../../../worker-image/runtime/receive.ts';
-import { reportSurvivor } from '../../../worker-image/runtime/report-survivor.ts';
+import { reportPrimaryEnd } from '../../../worker-image/runtime/report-survivor.ts';
 import type { WorkerPorts } from '../../../worker-image/runtime/worker-ports.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
@@ -22,7 +22,7 @@ const json = (value: unknown): JsonText => JSON.stringify(value) as JsonText;
 const context = { nowMs: 0, newId: () => 'new', arityOf: () => undefined, origin: 'here' };
 const boom = { exception: { type: 'Boom', messageText: json([1]), module: 'app' }, traceback: 'there' };
 
-function portsOf(endSurvivor: Consumer['endSurvivor']) {
+function portsOf(endSurvivor: Consumer['endPrimary']) {
   const [clock, warn] = [new HandClock(), vi.fn<() => void>()];
   const ports = { consumer: { endSurvivor }, log: { warn }, after: clock.after.bind(clock) };
   return { clock, warn, ports: ports as unknown as WorkerPorts };
@@ -44,9 +44,9 @@ function survivor(outcome: EndOutcome, headers: Readonly<Record<string, unknown>
 }
 
 async function reportOf(...given: Parameters<typeof survivor>): Promise<string | undefined> {
-  const ends: SurvivorEnd[] = [];
+  const ends: PrimaryEnd[] = [];
   const { ports } = portsOf((end) => Promise.resolve(void ends.push(end)));
-  await reportSurvivor(survivor(...given), ports);
+  await reportPrimaryEnd(survivor(...given), ports);
   return ends[0] && `${ends[0].isUnshared === true ? 'Unshared ' : ''}${ends[0].outcome?.() ?? 'Gone'}`;
 }
 
@@ -96,7 +96,7 @@ describe('a survivor', () => {
     ['never answers', () => new Promise<void>(() => undefined)],
   ])('ends although the broker %s', async (_name, endSurvivor) => {
     const { clock, warn, ports } = portsOf(endSurvivor);
-    const reported = reportSurvivor(survivor({ kind: 'Failed', ...boom }), ports);
+    const reported = reportPrimaryEnd(survivor({ kind: 'Failed', ...boom }), ports);
     await clock.pause(0);
     await clock.turn(10_000);
     await reported;
