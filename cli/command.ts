@@ -222,13 +222,13 @@ function oneOf<T extends string>(option: string, value: string | undefined, know
   throw new Unusable(`${option} is ${value}; give ${known.slice(0, -1).join(', ')} or ${known.at(-1) ?? ''}`);
 }
 
-const mostConcurrent = 1_000;
+const maxConcurrency = 1_000;
 
 function wholeNumber(option: string, value: string | undefined): number | undefined {
   if (value === undefined) return undefined;
   const number = Number(value);
-  if (/^[0-9]+$/.test(value) && number >= 1 && number <= mostConcurrent) return number;
-  throw new Unusable(`${option} is ${value}; give a whole number from 1 to ${mostConcurrent}`);
+  if (/^[0-9]+$/.test(value) && number >= 1 && number <= maxConcurrency) return number;
+  throw new Unusable(`${option} is ${value}; give a whole number from 1 to ${maxConcurrency}`);
 }
 
 function durationMs(option: string, value: string | undefined): number | undefined {

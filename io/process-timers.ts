@@ -2,7 +2,7 @@
 import type { Timers } from '#core/base/timers.ts';
 
 /** The longest delay of a timer in Node, about 24 days. */
-const longestTimerMs = 2 ** 31 - 1;
+const maxTimerDelayMs = 2 ** 31 - 1;
 
 /**
  * The timers of this process. They accept delays of any length and never call too early, while a timer of Node can be
@@ -20,7 +20,7 @@ export const processTimers: Timers = {
           if (leftMs > 0) wait(leftMs);
           else call();
         },
-        Math.min(Math.ceil(waitMs), longestTimerMs),
+        Math.min(Math.ceil(waitMs), maxTimerDelayMs),
       );
     };
     wait(Math.max(0, delayMs));

@@ -196,9 +196,9 @@ function parsePayloadLimits(env: Environment): PayloadLimits {
   const result = parseBytes(env, 'ARPEGGIO_MAX_RESULT_BYTES', { fallback: resultBytes, mostMib: 64 });
   const list = parseBytes(env, 'ARPEGGIO_MAX_LIST_BYTES', { fallback: listBytes, mostMib: 256 });
   if (list >= result) return { resultBytes: result, listBytes: list };
-  const least = `ARPEGGIO_MAX_RESULT_BYTES, ${result}`;
+  const minimum = `ARPEGGIO_MAX_RESULT_BYTES, ${result}`;
   throw new ConfigError(
-    `ARPEGGIO_MAX_LIST_BYTES is ${list}; a list holds at least one result: set it to ${least}, or more`,
+    `ARPEGGIO_MAX_LIST_BYTES is ${list}; a list holds at least one result: set it to ${minimum}, or more`,
   );
 }
 

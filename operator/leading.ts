@@ -46,7 +46,7 @@ async function mayDivide(leaseLocation: LeaseLocation, log: Log, signal: AbortSi
       return mayPatch;
     } catch (error) {
       log.warn({ err: error }, 'cannot read or take the lease; trying again');
-      await abortableSleep(processTimers, leaseTimes.retryEveryMs, signal).catch(() => undefined);
+      await abortableSleep(processTimers, leaseTimes.retryIntervalMs, signal).catch(() => undefined);
     }
   }
   return false;

@@ -30,7 +30,7 @@ export interface TermPorts {
   /** Absent if the servers have no memory to report. */
   readonly readMemory?: typeof readMemory;
   /** The interval between two readings of queue depths. */
-  readonly pollEveryMs: number;
+  readonly pollIntervalMs: number;
   /** Generates a token that is unique across operators. */
   readonly newToken: () => string;
 }
@@ -46,6 +46,6 @@ export const realPorts: TermPorts = {
   readDepths: readFromBroker,
   readMemory,
   // A burst of messages is noticed within this time. One reading costs only about 0.3 ms.
-  pollEveryMs: 250,
+  pollIntervalMs: 250,
   newToken: randomUUID,
 };

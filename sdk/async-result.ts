@@ -25,7 +25,7 @@ export interface GetOptions {
 
 const getOptions: readonly string[] = ['timeout', 'signal', 'onProgress'];
 /** The maximum delay of a Node timer. With a longer one, it fires immediately. */
-const longestTimerMs = 2 ** 31 - 1;
+const maxTimerMs = 2 ** 31 - 1;
 
 /** The result of a task or canvas that was sent. Nothing is cached: each property queries the server again. */
 export class AsyncResult<Value = unknown> {
@@ -133,7 +133,7 @@ export class AsyncResult<Value = unknown> {
       const how = trouble instanceof Error ? trouble.message : `it is ${last?.state ?? 'not known yet'}`;
       late.abort(new TimeoutError(`${this.id} has not ended within ${timeout} s: ${how}`, { cause: trouble }));
     };
-    const timer = timeout * 1_000 > longestTimerMs ? undefined : setTimeout(giveUp, timeout * 1_000);
+    const timer = timeout * 1_000 > maxTimerMs ? undefined : setTimeout(giveUp, timeout * 1_000);
     try {
       return await waitForEnd(this.id, {
         results: this.#results,

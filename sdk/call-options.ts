@@ -100,8 +100,8 @@ const wanting =
     holds(value) ? undefined : `give ${what}`;
 
 /** Python's `datetime` ends with the year 9999. */
-const longestSeconds = 1e11;
-const isSeconds = (value: unknown): value is number => typeof value === 'number' && Math.abs(value) < longestSeconds;
+const maxSeconds = 1e11;
+const isSeconds = (value: unknown): value is number => typeof value === 'number' && Math.abs(value) < maxSeconds;
 const isPositive = (value: unknown): boolean => isSeconds(value) && value > 0;
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
 const isMoment = (value: unknown): boolean =>

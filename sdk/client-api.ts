@@ -3,10 +3,10 @@
 import { AsyncResult } from './async-result.ts';
 import { Client } from './client.ts';
 import { ResultUnavailable, TaskFailed, TimeoutError } from './result-errors.ts';
-import { sameInEveryCopy } from './same-in-every-copy.ts';
+import { shareInstanceOf } from './same-in-every-copy.ts';
 
 const classes = { AsyncResult, Client, ResultUnavailable, TaskFailed, TimeoutError };
-for (const [name, kind] of Object.entries(classes)) sameInEveryCopy(kind, name);
+for (const [name, kind] of Object.entries(classes)) shareInstanceOf(kind, name);
 
 export { AsyncResult, type GetOptions, type Progress } from './async-result.ts';
 export type { CallOptions, GroupOptions, MapOptions, RetryOptions, RunOptions, SendOptions } from './call-options.ts';

@@ -4,7 +4,7 @@ type Class = abstract new (...args: never[]) => object;
  * Makes `instanceof` work across the ES module and CommonJS builds of the client. A program that loads it with both
  * `import` and `require` has two copies of each class, so instances are recognized by a registered symbol instead.
  */
-export function sameInEveryCopy(kind: Class, name: string): void {
+export function shareInstanceOf(kind: Class, name: string): void {
   const mark = Symbol.for(`arpeggio.${name}`);
   Object.defineProperty(kind.prototype, mark, { value: true });
   Object.defineProperty(kind, Symbol.hasInstance, {

@@ -5,7 +5,7 @@ import type { Reading, Results } from './transport.ts';
 
 /** Polling is needed because a notification may be lost, and the Kubernetes transport sends none. */
 const firstPauseMs = 100;
-const longestPauseMs = 1_000;
+const maxPollIntervalMs = 1_000;
 
 export interface Waiting {
   readonly results: () => Promise<Results>;
@@ -36,7 +36,7 @@ async function pollUntilFinal(id: string, { results, signal, onReading, onError 
   const wake = (): void => changed.resolve(undefined);
   let stop: (() => void) | undefined;
   try {
-    for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(pauseMs * 2, longestPauseMs)) {
+    for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(pauseMs * 2, maxPollIntervalMs)) {
       signal.throwIfAborted();
       changed = Promise.withResolvers();
       // Getting the transport each time ends the wait when the client was closed.

@@ -69,12 +69,12 @@ export function parseConfig(env: Environment): Config {
     valuesAccount: () => accountIn(env['ARPEGGIO_CONNECTION_DIR']),
     identity: identitySourceOf(env),
     queues: queuesOf(env['ARPEGGIO_QUEUES']),
-    concurrency: integerOf(env, 'ARPEGGIO_CONCURRENCY', { otherwise: 1, least: 1, most: 10_000 }),
+    concurrency: integerOf(env, 'ARPEGGIO_CONCURRENCY', { otherwise: 1, min: 1, max: 10_000 }),
     pool: env['ARPEGGIO_POOL'] ?? 'worker',
     podName,
     namespace: env['ARPEGGIO_POD_NAMESPACE'] ?? '',
     podUid: (env['ARPEGGIO_POD_UID'] ?? `${podName}-${process.pid}`).replaceAll(/[.:]/g, '-'),
-    drainMs: integerOf(env, 'ARPEGGIO_DRAIN_SECONDS', { otherwise: 3_600, least: 0, most: 2_000_000 }) * 1_000,
+    drainMs: integerOf(env, 'ARPEGGIO_DRAIN_SECONDS', { otherwise: 3_600, min: 0, max: 2_000_000 }) * 1_000,
     tasksPath: env['ARPEGGIO_TASKS'] ?? '/app/tasks',
     trackStarted: booleanOf(env, 'ARPEGGIO_TRACK_STARTED'),
     logLevel: env['ARPEGGIO_LOG_LEVEL'] ?? 'info',
@@ -84,7 +84,7 @@ export function parseConfig(env: Environment): Config {
       tasks: integerOf(env, 'ARPEGGIO_MAX_TASKS_PER_CHILD', unlimited),
       kibibytes: integerOf(env, 'ARPEGGIO_MAX_KIB_PER_CHILD', unlimited),
     },
-    healthPort: integerOf(env, 'ARPEGGIO_HEALTH_PORT', { otherwise: 8080, least: 0, most: 65_535 }),
+    healthPort: integerOf(env, 'ARPEGGIO_HEALTH_PORT', { otherwise: 8080, min: 0, max: 65_535 }),
     traceRatio: traceRatioOf(env),
   };
 }
@@ -153,15 +153,15 @@ function accountIn(folder: string | undefined): ObjectStoreAccount | undefined {
   return accessKey === '' || secretKey === '' ? undefined : { accessKey, secretKey };
 }
 
-const unlimited: Bounds = { otherwise: Infinity, least: 1, most: Number.MAX_SAFE_INTEGER };
+const unlimited: Bounds = { otherwise: Infinity, min: 1, max: Number.MAX_SAFE_INTEGER };
 
 interface Bounds {
   readonly otherwise: number;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
 }
 
-function integerOf(env: Environment, name: string, { otherwise, least, most }: Bounds): number {
+function integerOf(env: Environment, name: string, { otherwise, min: least, max: most }: Bounds): number {
   const text = env[name];
   if (text === undefined || text === '') return otherwise;
   const value = Number(text);

@@ -23,7 +23,7 @@ import { showFindings } from './show-findings.ts';
 import { checkManifests, type Checked, type CheckedWorkflow } from './check-manifests.ts';
 
 /** Maximum number of children drawn for one element. A larger group shows only its first members. */
-const mostChildren = 40;
+const maxChildren = 40;
 
 /** Runs `arpeggio check`. Throws `Unusable`. */
 export async function performCheck(command: CheckCommand, terminal: Terminal): Promise<ExitCode> {
@@ -64,7 +64,7 @@ function drawings({ templates, workflows, schedules }: Checked, command: CheckCo
 function drawn({ manifest, spec }: CheckedWorkflow, { graph }: CheckCommand): string {
   const root = graphOf(spec);
   if (graph === 'mermaid') return mermaidText(root);
-  const rows = treeRows(root, { mostChildren }).map(({ lead, element, hidden }) =>
+  const rows = treeRows(root, { maxChildren }).map(({ lead, element, hidden }) =>
     element === undefined ? `${lead}… ${hidden ?? 0} more` : `${lead}${rowText(element)}`,
   );
   return `${titleOf(manifest)}\n${rows.join('\n')}\n`;

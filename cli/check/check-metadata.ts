@@ -27,8 +27,8 @@ const labelledWithName: ReadonlyMap<string, string> = new Map([
   ['WorkerPool', "the pool's pods"],
   ['CronWorkflow', 'its Workflows'],
 ]);
-const longestLabel = 63;
-const longestPrefix = 253;
+const maxLabelLength = 63;
+const maxPrefixLength = 253;
 const labelText = /^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/;
 const namespaceText = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
@@ -74,8 +74,8 @@ function checkName(manifest: Manifest, refuse: Refuse): void {
   const parsed = objectName().safeParse(name);
   const labelled = labelledWithName.get(manifest.kind);
   if (!parsed.success) refuse('metadata.name', parsed.error.issues[0]?.message ?? 'is no object name');
-  else if (labelled !== undefined && parsed.data.length > longestLabel)
-    refuse('metadata.name', `may have ${longestLabel} characters at most, for it stands in a label of ${labelled}`);
+  else if (labelled !== undefined && parsed.data.length > maxLabelLength)
+    refuse('metadata.name', `may have ${maxLabelLength} characters at most, for it stands in a label of ${labelled}`);
 }
 
 /** Checks labels or annotations, which map keys to strings. */
@@ -106,17 +106,17 @@ function labelProblem(key: string, value: unknown): string | undefined {
 }
 
 function isNamespace(text: string): boolean {
-  return text === '' || (text.length <= longestLabel && namespaceText.test(text));
+  return text === '' || (text.length <= maxLabelLength && namespaceText.test(text));
 }
 
 function isLabelValue(text: string): boolean {
-  return text === '' || (text.length <= longestLabel && labelText.test(text));
+  return text === '' || (text.length <= maxLabelLength && labelText.test(text));
 }
 
 function isQualifiedName(key: string): boolean {
   const [name = '', prefix, ...more] = key.split('/').toReversed();
-  const isPrefixed = prefix === undefined || (prefix.length <= longestPrefix && subdomain.test(prefix));
-  return more.length === 0 && isPrefixed && name.length <= longestLabel && labelText.test(name);
+  const isPrefixed = prefix === undefined || (prefix.length <= maxPrefixLength && subdomain.test(prefix));
+  return more.length === 0 && isPrefixed && name.length <= maxLabelLength && labelText.test(name);
 }
 
 /** Formats a key as a path segment that `stepsOf` can parse. */

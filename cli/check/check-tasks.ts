@@ -54,11 +54,11 @@ function tasksIn(element: GraphElement): readonly { readonly path: string; reado
   return [{ path: `${element.path}.map.task`, task: element.label.slice('map '.length) }, ...below];
 }
 
-const mostNames = 12;
+const maxNamesShown = 12;
 
 export function namesText(known: ReadonlySet<string>): string {
   const names = [...known].sort();
   if (names.length === 0) return 'none at all';
-  const hidden = names.length - mostNames;
-  return names.slice(0, mostNames).join(', ') + (hidden > 0 ? ` and ${hidden} more` : '');
+  const hidden = names.length - maxNamesShown;
+  return names.slice(0, maxNamesShown).join(', ') + (hidden > 0 ? ` and ${hidden} more` : '');
 }

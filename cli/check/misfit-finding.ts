@@ -18,7 +18,7 @@ const fronts: Readonly<Record<Front, readonly [shown: string, explained: string]
   Failure: ['<task id>', 'an errback gets (request, exc, traceback) first, or only the id if it is bound or takes one'],
 };
 
-const mostShown = 6;
+const maxArgumentsShown = 6;
 
 /** Says how the task would be called, why that fails, and what to change. */
 export function misfitFinding(written: WrittenStep, shape: CallShape, misfit: Misfit): Finding {
@@ -40,7 +40,7 @@ function callText({ front, args, keywords, isOpen }: CallShape, { inFront }: Mis
   const isWholeFailure = front === 'Failure' && inFront > 1;
   const first = isWholeFailure ? ['<request>', '<exc>', '<traceback>'] : Array<string>(inFront).fill(fronts[front][0]);
   const all = [...first, ...Array.from({ length: args }, (_, at) => `args[${at}]`)];
-  const positional = all.length > mostShown ? [...all.slice(0, mostShown), `${all.length - mostShown} more`] : all;
+  const positional = all.length > maxArgumentsShown ? [...all.slice(0, maxArgumentsShown), `${all.length - maxArgumentsShown} more`] : all;
   return [...positional, ...keywords.map((name) => `${name}=…`), ...(isOpen ? ['…'] : [])].join(', ');
 }
 

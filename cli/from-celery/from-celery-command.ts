@@ -13,7 +13,7 @@ import { apiVersion } from '#core/resources/api-group.ts';
 import type { FromCeleryCommand } from '../command.ts';
 import { exitCodes, Unusable, type ExitCode } from '../exit-code.ts';
 import { fieldsOf, type SourceFile } from '../manifest/manifest.ts';
-import { mostCanvasBytes } from '../manifest/file-sizes.ts';
+import { maxCanvasFileBytes } from '../manifest/file-sizes.ts';
 import { readSource } from '../manifest/read-source.ts';
 import { yamlText } from '../manifest/yaml-text.ts';
 import type { Terminal } from '../show/terminal.ts';
@@ -27,7 +27,7 @@ interface Printed {
 
 /** Runs `arpeggio from-celery`. Throws `Unusable`. */
 export async function performFromCelery(command: FromCeleryCommand, terminal: Terminal): Promise<ExitCode> {
-  const file = await readSource(command.file, mostCanvasBytes);
+  const file = await readSource(command.file, maxCanvasFileBytes);
   const { objects, notes, errors = [] } = printedOf(file, command);
   terminal.out(objects.map(yamlText).join('---\n'));
   for (const warning of notes) terminal.err(`${terminal.style('yellow', 'warning')}: ${plainLine(warning)}\n`);

@@ -16,7 +16,7 @@ export interface TreeRow {
 
 export interface TreeOptions {
   /** Maximum number of children shown for one element. The others are counted. */
-  readonly mostChildren: number;
+  readonly maxChildren: number;
   /** Ranks children when not all fit: those with higher values are shown. By default the first ones in the file are. */
   readonly mattersMore?: (element: GraphElement) => number;
 }
@@ -33,8 +33,8 @@ export function fittingRows(
   mattersMore: (element: GraphElement) => number,
 ): readonly TreeRow[] {
   let rows: readonly TreeRow[] = [];
-  for (const mostChildren of [64, 32, 16, 8, 4, 2, 1]) {
-    rows = treeRows(root, { mostChildren, mattersMore });
+  for (const maxChildren of [64, 32, 16, 8, 4, 2, 1]) {
+    rows = treeRows(root, { maxChildren, mattersMore });
     if (rows.length <= maxRows) break;
   }
   return rows;
@@ -56,14 +56,14 @@ function rowsBelow(element: GraphElement, indent: string, options: TreeOptions):
 
 function chosen(
   children: readonly GraphElement[],
-  { mostChildren, mattersMore }: TreeOptions,
+  { maxChildren, mattersMore }: TreeOptions,
 ): readonly GraphElement[] {
-  if (children.length <= mostChildren) return children;
+  if (children.length <= maxChildren) return children;
   const rank = mattersMore ?? (() => 0);
   const ranked = children.map((child, index) => ({ child, index, rank: rank(child) }));
   return ranked
     .sort((a, b) => b.rank - a.rank || a.index - b.index)
-    .slice(0, mostChildren)
+    .slice(0, maxChildren)
     .sort((a, b) => a.index - b.index)
     .map(({ child }) => child);
 }

@@ -18,7 +18,7 @@ export function tableLines<T>(rows: readonly T[], columns: readonly Column<T>[],
     shown.map(({ title }) => title),
     ...rows.map((row) => shown.map((column) => plainLine(String(column.of(row) ?? '')))),
   ];
-  const widths = shown.map((_, at) => cells.reduce((most, line) => Math.max(most, line[at]?.length ?? 0), 0));
+  const widths = shown.map((_, at) => cells.reduce((maxWidth, line) => Math.max(maxWidth, line[at]?.length ?? 0), 0));
   return cells.map((line) =>
     line
       .map((cell, at) => cell.padEnd(at === line.length - 1 ? 0 : (widths[at] ?? 0)))
@@ -33,7 +33,7 @@ export function printTable<T>(
   columns: readonly Column<T>[],
   { terminal, isWide }: { readonly terminal: Terminal; readonly isWide: boolean },
 ): void {
-  const most = terminal.isLive && !isWide ? terminal.size().columns : Number.POSITIVE_INFINITY;
+  const maxWidth = terminal.isLive && !isWide ? terminal.size().columns : Number.POSITIVE_INFINITY;
   for (const line of tableLines(rows, columns, isWide))
-    terminal.out(`${line.length > most ? `${line.slice(0, most - 1)}…` : line}\n`);
+    terminal.out(`${line.length > maxWidth ? `${line.slice(0, maxWidth - 1)}…` : line}\n`);
 }

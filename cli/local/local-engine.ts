@@ -23,7 +23,7 @@ export interface LocalEngineOptions {
    * The interval at which the engine polls for changes that no notification reported. Defaults to the engine's own
    * interval.
    */
-  readonly sweepEveryMs?: number;
+  readonly sweepIntervalMs?: number;
   /** The cache of task results. Defaults to an empty one. */
   readonly cache?: LocalCache | undefined;
   /** Whether a message is for a Python task. By default none is. */
@@ -41,7 +41,7 @@ export interface LocalEngine {
 }
 
 export async function openLocalEngine(options: LocalEngineOptions): Promise<LocalEngine> {
-  const { clock, log, slots, sweepEveryMs, cache = emptyCache() } = options;
+  const { clock, log, slots, sweepIntervalMs, cache = emptyCache() } = options;
   const broker = new LocalBroker(options.isForPython);
   const results = new MemoryResultStore();
   const push = ({ queue, priority }: Destination, text: string): void =>
@@ -69,7 +69,7 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Loca
     capacityOf: () => slots,
     payloadLimits: { ...defaultPayloadLimits, byReference: 'AlsoFinal' },
     isLeading: () => true,
-    ...(sweepEveryMs === undefined ? {} : { sweepEveryMs }),
+    ...(sweepIntervalMs === undefined ? {} : { sweepIntervalMs }),
   });
   await engine.open();
   const [values, joins] = [new MemoryValueStore(cache.values), new MemoryJoinCounter(store)];

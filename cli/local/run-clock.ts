@@ -2,7 +2,7 @@
 // debugger prompt.
 import { systemClock, type SystemClock } from '#io/system-clock.ts';
 
-const longestGatherMs = 50;
+const maxBatchDelayMs = 50;
 /** `soon` delays by one millisecond for every 200 steps of the run. Smaller runs gain nothing from a delay. */
 const widthPerMs = 200;
 
@@ -47,7 +47,7 @@ export class RunClock implements SystemClock {
    * passes with more changes in each.
    */
   readonly soon = (call: () => void): void => {
-    const gatherMs = Math.min(longestGatherMs, this.#width() / widthPerMs);
+    const gatherMs = Math.min(maxBatchDelayMs, this.#width() / widthPerMs);
     if (gatherMs < 1) systemClock.soon(call);
     else systemClock.after(gatherMs, call);
   };

@@ -13,7 +13,7 @@ import { graphOf } from '#core/canvas/graph-element.ts';
 import { errorsExplained, hasErrors, inOrder } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import { parseManifests } from '../manifest/parse-manifests.ts';
-import { mostPulledBytes } from '../manifest/file-sizes.ts';
+import { maxPulledRunBytes } from '../manifest/file-sizes.ts';
 import { readSource } from '../manifest/read-source.ts';
 import { LineDisplay } from '../show/line-display.ts';
 import { formatLogLine } from '../show/log-line.ts';
@@ -160,7 +160,7 @@ async function yieldTerminal(
 }
 
 async function prepare(command: RunCommand, terminal: Terminal): Promise<Prepared | undefined> {
-  const file = await readSource(command.file, command.isPulled && mostPulledBytes);
+  const file = await readSource(command.file, command.isPulled && maxPulledRunBytes);
   const pulled = command.isPulled === true ? openPulled(file) : undefined;
   const { manifests, findings } = parseManifests(pulled?.source ?? file);
   const before = checkManifests(manifests);

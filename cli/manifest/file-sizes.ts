@@ -7,14 +7,14 @@ const mebibyte = 1024 * 1024;
  * More than five times the largest object that a cluster accepts. Parsing YAML takes up to a hundred times its size in
  * memory.
  */
-export const mostManifestBytes = 8 * mebibyte;
+export const maxManifestBytes = 8 * mebibyte;
 /** Celery's JSON of a canvas is many times larger than the Workflow that it is converted to. */
-export const mostCanvasBytes = limits.storedCanvasBytes;
+export const maxCanvasFileBytes = limits.storedCanvasBytes;
 /** A pulled run includes the results of its tasks. This is the maximum length of a string in Node. */
-export const mostPulledBytes = 511 * mebibyte;
+export const maxPulledRunBytes = 511 * mebibyte;
 
 /** The error message for a file that is too large. The caller prepends the file's name. */
-export function tooLargeText(mostBytes: number): string {
+export function tooLargeText(maxBytes: number): string {
   const wayOut = 'check that it is the right file, split it, or let a task load large data';
-  return `is larger than ${mostBytes / mebibyte} MiB, and a cluster takes no Workflow above ${limits.specBytes / 1024} KiB; ${wayOut}`;
+  return `is larger than ${maxBytes / mebibyte} MiB, and a cluster takes no Workflow above ${limits.specBytes / 1024} KiB; ${wayOut}`;
 }

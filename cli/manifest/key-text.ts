@@ -6,7 +6,7 @@ import type { YamlNode } from './yaml-node.ts';
 
 /** A decimal number of up to six digits. kubectl would reformat a longer one. */
 const shortFraction = /^-?(?=[0-9.]{1,7}$)[0-9]+(\.[0-9]+)?$/;
-const longestInteger = 18;
+const maxIntegerLength = 18;
 
 /** Returns the field name for a key, such as `true`, `5` or `1.5`, or an error that says why the key is not allowed. */
 export function keyText(key: YamlNode): Result<string, string> {
@@ -17,7 +17,7 @@ export function keyText(key: YamlNode): Result<string, string> {
   if (typeof key.value === 'string') return ok(key.value);
   if (typeof key.value === 'boolean') return ok(String(key.value));
   const written = isRawNumber(key.value) ? key.value.rawJSON : JSON.stringify(key.value);
-  const isInteger = /^[-+]?([0-9_]+|0.[0-9a-fA-F_]+)$/.test(key.text) && written.length <= longestInteger;
+  const isInteger = /^[-+]?([0-9_]+|0.[0-9a-fA-F_]+)$/.test(key.text) && written.length <= maxIntegerLength;
   return isInteger || shortFraction.test(written)
     ? ok(written)
     : fail(`${key.text} as a key is no text; put it in quotes`);

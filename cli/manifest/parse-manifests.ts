@@ -3,7 +3,7 @@
 import { findingAt, type Finding } from './finding.ts';
 import { manifestOf, type Manifest, type SourceFile } from './manifest.ts';
 import { documentsIn } from './documents.ts';
-import { mostManifestBytes, tooLargeText } from './file-sizes.ts';
+import { maxManifestBytes, tooLargeText } from './file-sizes.ts';
 import { objectsIn } from './listed-objects.ts';
 import { newAliasBudget, parseYaml, type ParsedYaml } from './parse-yaml.ts';
 
@@ -28,8 +28,8 @@ export function parseManifests(file: SourceFile): ParsedFile {
       manifests.push(manifestOf(file, node, within));
     }
   };
-  if (file.text.length > mostManifestBytes) {
-    refuse(0, tooLargeText(mostManifestBytes));
+  if (file.text.length > maxManifestBytes) {
+    refuse(0, tooLargeText(maxManifestBytes));
     return { manifests, findings };
   }
   const budget = newAliasBudget();

@@ -2,26 +2,26 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { Unusable } from '../exit-code.ts';
-import { mostManifestBytes, tooLargeText } from './file-sizes.ts';
+import { maxManifestBytes, tooLargeText } from './file-sizes.ts';
 import type { SourceFile } from './manifest.ts';
 
 /** Reads a file, or stdin for `-`. Throws `Unusable`. */
-export async function readSource(path: string, mostBytes = mostManifestBytes): Promise<SourceFile> {
+export async function readSource(path: string, maxBytes = maxManifestBytes): Promise<SourceFile> {
   const name = path === '-' ? 'stdin' : path;
-  const bytes = await readBytes(path, mostBytes);
-  if (bytes === undefined) throw new Unusable(`${name} ${tooLargeText(mostBytes)}`);
+  const bytes = await readBytes(path, maxBytes);
+  if (bytes === undefined) throw new Unusable(`${name} ${tooLargeText(maxBytes)}`);
   return { name, text: textOf(bytes) };
 }
 
 /** Returns undefined as soon as the limit is exceeded. A pipe has no known size, and may never end. */
-async function readBytes(path: string, mostBytes: number): Promise<Buffer | undefined> {
+async function readBytes(path: string, maxBytes: number): Promise<Buffer | undefined> {
   try {
-    if (path !== '-' && (await stat(path)).size > mostBytes) return undefined;
+    if (path !== '-' && (await stat(path)).size > maxBytes) return undefined;
     const chunks: Buffer[] = [];
     let size = 0;
     for await (const chunk of (path === '-' ? process.stdin : createReadStream(path)) as AsyncIterable<Buffer>) {
       size += chunk.length;
-      if (size > mostBytes) return undefined;
+      if (size > maxBytes) return undefined;
       chunks.push(chunk);
     }
     return Buffer.concat(chunks);

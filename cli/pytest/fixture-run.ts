@@ -18,7 +18,7 @@ import { storeAnswers } from '../local/python/store-answers.ts';
 import { queueNamesIn } from '../local/queue-names.ts';
 import { fieldsOf } from '../manifest/manifest.ts';
 import { EngineRun } from '../testing/engine-run.ts';
-import { longestSweepMs, silent, usualConcurrency, usualStart } from '../testing/test-defaults.ts';
+import { testSweepIntervalMs, silent, usualConcurrency, usualStart } from '../testing/test-defaults.ts';
 import { msOf } from '../testing/test-scope.ts';
 import { readWorkflow, type TestedWorkflow } from '../testing/tested-workflow.ts';
 import { VirtualClock } from '../testing/virtual-clock.ts';
@@ -77,7 +77,7 @@ export class FixtureRun {
     const { spec } = workflow;
     const durationsMs = new Map(Object.entries(order.durations).map(([task, time]) => [task, msOf(time)]));
     const queues = new LocalQueues(declared.map(routedQueueOf), queueNamesIn(spec), spec.defaultQueue, () => true);
-    const engine = { clock, cache, log: silent, slots: concurrency, sweepEveryMs: longestSweepMs };
+    const engine = { clock, cache, log: silent, slots: concurrency, sweepIntervalMs: testSweepIntervalMs };
     const local = await openLocalEngine({ ...engine, isForPython: () => true });
     const worker = new TestWorker({ local, queues, clock, concurrency, durationsMs });
     const uid = `a5e7a5e7-${nth.toString(16).padStart(4, '0')}-4000-8000-000000000000`;

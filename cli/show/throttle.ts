@@ -3,18 +3,18 @@
 
 /** The fraction of time that the callback may take. A slower callback is called less often. */
 const maxTimeFraction = 0.1;
-const longestPauseMs = 1_000;
+const maxPauseMs = 1_000;
 
 /** Calls a function after a short delay, once for all requests made in the meantime. */
 export class Throttle {
   readonly #call: () => void;
-  readonly #leastMs: number;
+  readonly #minPauseMs: number;
   #pauseMs: number;
   #timer: NodeJS.Timeout | undefined;
   #hasEnded = false;
 
   constructor(pauseMs: number, call: () => void) {
-    this.#leastMs = pauseMs;
+    this.#minPauseMs = pauseMs;
     this.#pauseMs = pauseMs;
     this.#call = call;
   }
@@ -26,7 +26,7 @@ export class Throttle {
       const startedMs = performance.now();
       this.#call();
       const costMs = performance.now() - startedMs;
-      this.#pauseMs = Math.min(longestPauseMs, Math.max(this.#leastMs, costMs / maxTimeFraction));
+      this.#pauseMs = Math.min(maxPauseMs, Math.max(this.#minPauseMs, costMs / maxTimeFraction));
     }, this.#pauseMs);
   }
 

@@ -57,13 +57,13 @@ export class TreeDisplay implements RunDisplay {
     this.#area.draw(this.#lines(rows - 1), this.#above.splice(0));
   }
 
-  #lines(most: number): readonly string[] {
+  #lines(maxRows: number): readonly string[] {
     const { title, terminal, graph, see } = this.#options;
     const { status, states } = see();
     const { colour } = markOf(status.state ?? 'Waiting');
     const head = `${terminal.style('bold', title)}  ${terminal.style(colour, status.state ?? '')}  ${status.progress ?? ''}`;
-    const rows = fittingRows(graph, most - 1, ({ path }) => urgency[states.get(path)?.state ?? ''] ?? 0);
-    const shown = rows.length <= most - 1 ? rows : rows.slice(0, most - 2);
+    const rows = fittingRows(graph, maxRows - 1, ({ path }) => urgency[states.get(path)?.state ?? ''] ?? 0);
+    const shown = rows.length <= maxRows - 1 ? rows : rows.slice(0, maxRows - 2);
     const hidden = rows.length - shown.length;
     const rest = hidden === 0 ? [] : [terminal.style('dim', `… ${hidden} more lines`)];
     return [head, ...shown.map((row) => formatRow(row, states, terminal)), ...rest];

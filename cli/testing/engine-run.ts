@@ -10,7 +10,7 @@ import { yieldToEventLoop, type VirtualClock } from './virtual-clock.ts';
 /** The run counts as idle after this many event loop iterations without activity. */
 const idleIterations = 8;
 /** The maximum virtual time for which `finish` waits. A run that needs longer is assumed never to end. */
-const longestMs = 366 * 24 * 3_600_000;
+const maxRunMs = 366 * 24 * 3_600_000;
 
 export interface EngineRunParts {
   readonly run: LocalRun;
@@ -81,7 +81,7 @@ export class EngineRun implements TestedRun {
   }
 
   async finish(): Promise<void> {
-    const endMs = this.#clock.nowMs() + longestMs;
+    const endMs = this.#clock.nowMs() + maxRunMs;
     await this.settle();
     while (!this.#run.hasEnded) {
       const nextMs = this.#clock.nextMs();

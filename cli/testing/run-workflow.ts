@@ -9,7 +9,7 @@ import { routedQueueOf } from '../check/routed-queue.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
 import { EngineRun } from './engine-run.ts';
 import { RecordingRunner } from './recording-runner.ts';
-import { longestSweepMs, silent, usualConcurrency, usualStart } from './test-defaults.ts';
+import { testSweepIntervalMs, silent, usualConcurrency, usualStart } from './test-defaults.ts';
 import { readWorkflow } from './tested-workflow.ts';
 import type { GivenWorkflow, TestedRun, TestOptions } from './tested-run.ts';
 import { VirtualClock } from './virtual-clock.ts';
@@ -43,7 +43,7 @@ export async function startWorkflow(workflow: GivenWorkflow, options: TestOption
   const runner = new RecordingRunner(registry, clock);
   const queues = new LocalQueues(tested.queues.map(routedQueueOf), queueNamesIn(spec), spec.defaultQueue);
   const cache = contentsOf(options.cache);
-  const local = await openLocalEngine({ clock, cache, log: silent, slots: concurrency, sweepEveryMs: longestSweepMs });
+  const local = await openLocalEngine({ clock, cache, log: silent, slots: concurrency, sweepIntervalMs: testSweepIntervalMs });
   const worker = {
     local,
     queues,

@@ -8,5 +8,5 @@ export const usualConcurrency = 1_000;
  * The interval of the engine's sweep for lost results. It is very long, because tests lose nothing and skip whole days.
  * The sweep only ensures that the clock always has a timer.
  */
-export const longestSweepMs = 30 * 24 * 3_600_000;
+export const testSweepIntervalMs = 30 * 24 * 3_600_000;
 export const silent = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };

@@ -8,7 +8,7 @@ import { checkManifests, type Checked, type CheckedWorkflow } from '../check/che
 import type { KnownTasks } from '../check/check-tasks.ts';
 import { chooseWorkflow, type Choice } from '../local/choose-workflow.ts';
 import { findingText, inOrder, type Finding } from '../manifest/finding.ts';
-import { mostManifestBytes, tooLargeText } from '../manifest/file-sizes.ts';
+import { maxManifestBytes, tooLargeText } from '../manifest/file-sizes.ts';
 import type { SourceFile } from '../manifest/manifest.ts';
 import type { GivenWorkflow } from './tested-run.ts';
 import { parseManifests } from '../manifest/parse-manifests.ts';
@@ -51,7 +51,7 @@ function sourceOf(given: GivenWorkflow): SourceFile {
 }
 
 function fileAt(path: string): SourceFile {
-  if (statSync(path).size > mostManifestBytes) throw new Error(`${path} ${tooLargeText(mostManifestBytes)}`);
+  if (statSync(path).size > maxManifestBytes) throw new Error(`${path} ${tooLargeText(maxManifestBytes)}`);
   return { name: path, text: textOf(readFileSync(path)) };
 }
 

@@ -30,7 +30,7 @@ export interface KnownEnds {
 }
 
 /** When runs pile up, only this many of the oldest and this many of the newest are tracked. */
-const mostOpen = 10;
+const maxPendingRuns = 10;
 /**
  * A run counts as old after this time, or once a later run was sent. An old run whose success may have been missed is
  * assumed to have succeeded.
@@ -50,7 +50,7 @@ export function withLatestRun(
   const runs = before?.task === task ? before : { task, lastId: before?.lastId, open: [], failing: undefined };
   if (id === undefined || id === runs.lastId) return runs;
   const open = [...runs.open, { id, sentAtMs: msOf(lastRunAt) || 0 }];
-  return { ...runs, lastId: id, open: open.length > 2 * mostOpen ? open.toSpliced(mostOpen, 1) : open };
+  return { ...runs, lastId: id, open: open.length > 2 * maxPendingRuns ? open.toSpliced(maxPendingRuns, 1) : open };
 }
 
 /** Whether other calls of the task may have evicted this run's attempt from the list of latest attempts. */

@@ -1,4 +1,4 @@
-const LEAST_DELETIONS = 128;
+const MIN_DELETIONS_BEFORE_COPY = 128;
 
 /**
  * A `Map` for entries that are added and deleted thousands of times a second. In V8, each discarded hash table of a
@@ -29,7 +29,7 @@ export class ChurnMap<Key, Value> {
   delete(key: Key): boolean {
     if (!this.#map.delete(key)) return false;
     this.#deletions += 1;
-    if (this.#deletions >= Math.max(LEAST_DELETIONS, this.#map.size * 2)) {
+    if (this.#deletions >= Math.max(MIN_DELETIONS_BEFORE_COPY, this.#map.size * 2)) {
       this.#map = new Map(this.#map);
       this.#deletions = 0;
     }

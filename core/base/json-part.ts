@@ -10,7 +10,7 @@ import { parsePythonJson } from './python-json.ts';
  */
 const longFrom = 512;
 /** Maximum nesting depth. Python's encoder fails long before it. */
-const mostLevels = 20_000;
+const maxDepth = 20_000;
 
 const noEnds: ReadonlyMap<number, number> = new Map();
 
@@ -115,7 +115,7 @@ function longEnds(text: string): ReadonlyMap<number, number> {
       const start = open.pop() ?? at;
       if (at - start >= longFrom) ends.set(start, at + 1);
     }
-    if (open.length > mostLevels) throw new RangeError(`the text is more than ${mostLevels} levels deep`);
+    if (open.length > maxDepth) throw new RangeError(`the text is more than ${maxDepth} levels deep`);
   }
   return ends;
 }

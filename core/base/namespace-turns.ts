@@ -10,16 +10,16 @@ export const sparePermits = 8;
  */
 export class NamespaceFairQueue<T> {
   readonly #permits: number;
-  readonly #mostOfOne: number;
+  readonly #maxPerNamespace: number;
   /** Waiting items by namespace, in round-robin order. No set is empty. */
   readonly #waiting = new Map<string, Set<T>>();
   readonly #working = new Map<string, number>();
   #allWorking = 0;
 
   /** One namespace holds at most `maxPerNamespace` of the permits. */
-  constructor(permits: number, mostOfOne = permits) {
+  constructor(permits: number, maxPerNamespace = permits) {
     this.#permits = permits;
-    this.#mostOfOne = mostOfOne;
+    this.#maxPerNamespace = maxPerNamespace;
   }
 
   /** An item that is already waiting keeps its position. */
@@ -32,7 +32,7 @@ export class NamespaceFairQueue<T> {
     if (this.#allWorking >= this.#permits + sparePermits) return undefined;
     for (const [namespace, items] of this.#waiting) {
       const working = this.#working.get(namespace) ?? 0;
-      if (working >= this.#mostOfOne || (working > 0 && this.#allWorking >= this.#permits)) continue;
+      if (working >= this.#maxPerNamespace || (working > 0 && this.#allWorking >= this.#permits)) continue;
       const item = items.values().next().value as T;
       items.delete(item);
       this.#waiting.delete(namespace);

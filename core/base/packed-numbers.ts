@@ -47,14 +47,14 @@ export class UnpackedNumbers {
   }
 
   /** Reads the next number. Throws `UnpackError` if it is above `max`. */
-  take(most: number = Number.MAX_SAFE_INTEGER): number {
+  take(max: number = Number.MAX_SAFE_INTEGER): number {
     let value = 0;
     for (let scale = 1; ; scale *= 0x80) {
       const byte = this.#bytes[this.#at];
       if (byte === undefined) throw new UnpackError('ends too early');
       this.#at += 1;
       value += (byte % 0x80) * scale;
-      if (value > most) throw new UnpackError(`${value} is more than ${most}`);
+      if (value > max) throw new UnpackError(`${value} is more than ${max}`);
       if (byte < 0x80) return value;
     }
   }

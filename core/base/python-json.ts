@@ -65,11 +65,11 @@ export function stringifyPythonJson(value: unknown, replacer: Replacer): JsonTex
 }
 
 /** Longer text is validated without being parsed, to save memory. */
-const longestParsed = 1024 * 1024;
+const maxParsedLength = 1024 * 1024;
 
 /** Whether the text is one JSON value, which may contain Python's non-finite literals. */
 export function isPythonJson(text: string): boolean {
-  if (text.length > longestParsed) return countValues(text) !== undefined;
+  if (text.length > maxParsedLength) return countValues(text) !== undefined;
   try {
     parsePythonJson(text);
     return true;

@@ -5,7 +5,7 @@ import { keptReferences, replaceReferences } from '#core/celery/large-value.ts';
 import type { Call } from '#core/workflow/publish/call.ts';
 
 /** A longer argument is compared verbatim, because parsing it would take too much memory. */
-const longestParsed = 1024 * 1024;
+const maxParsedLength = 1024 * 1024;
 
 /**
  * The text whose SHA-256 is the cache key of a call. Equal calls give the same text: whitespace, escapes and key order
@@ -38,7 +38,7 @@ const asWritten: SourceReviver = (_key, value, { source }) =>
   typeof value === 'number' && source !== undefined ? rawNumber(source) : value;
 
 function canonical(text: JsonText): string {
-  if (text.length > longestParsed) return text;
+  if (text.length > maxParsedLength) return text;
   try {
     return canonicalJson(parsePythonJson(text, asWritten));
   } catch {

@@ -35,4 +35,4 @@ export const mergedHeader = 'arpeggio_merged';
 export const unsharedAdvice = 'With keep: Last no older call runs after it, so read the result of that task';
 
 /** Maximum size of a result that is shared with duplicates, because each of their messages carries a copy. */
-export const MOST_MERGED_RESULT_BYTES: number = 8 * 1024 * 1024;
+export const MAX_MERGED_RESULT_BYTES: number = 8 * 1024 * 1024;

@@ -8,7 +8,7 @@ import { suspicionText, type Suspicion } from './suspicion.ts';
 import { deathsHeader, deliveriesHeader, lostWithHeader, onLostHeader, suspectHeader } from './task-message.ts';
 
 /** A task that has killed this many workers, each while it ran alone, is not run again. */
-export const MOST_DEATHS = 3;
+export const MAX_DEATHS = 3;
 
 /** What happened to a message in the workers that held it before, during the current retry. */
 export interface Losses {
@@ -31,8 +31,8 @@ export function lossesOf({ headers, retries, redelivered }: DeliveryFields): Los
 
 /** The last `count` workers that count against a task, the earliest first. Older releases did not name them. */
 export function lostWorkersOf(message: Omit<DeliveryFields, 'redelivered'>, count: number): readonly (string | undefined)[] {
-  const most = Math.min(count, MOST_DEATHS);
-  return [...Array.from({ length: most }, () => undefined), ...namedIn(message)].slice(-most);
+  const cappedCount = Math.min(count, MAX_DEATHS);
+  return [...Array.from({ length: cappedCount }, () => undefined), ...namedIn(message)].slice(-cappedCount);
 }
 
 function namedIn({ headers, retries }: Omit<DeliveryFields, 'redelivered'>): readonly string[] {
@@ -64,7 +64,7 @@ export function markLost(raw: string, { isDeath, worker, suspicion }: Loss): str
     headers.set(deathsHeader, countText(retries, deaths));
     if (suspicion !== undefined) headers.set(suspectHeader, suspicionText(retries, suspicion));
     if (worker === undefined || !(isDeath || headers.has(onLostHeader))) return;
-    const workers = [...namedIn({ headers, retries }), worker].slice(-MOST_DEATHS);
+    const workers = [...namedIn({ headers, retries }), worker].slice(-MAX_DEATHS);
     headers.set(lostWithHeader, stringifyJson([retries, ...workers]));
   });
 }

@@ -87,7 +87,7 @@ export const lostWithHeader = 'arpeggio_lost_with';
  * Header with the number of workers that a task may kill, while running alone, before it is retried in another queue:
  * `1`. Without it, a task may kill three and is then not run again.
  */
-export const mostDeathsHeader = 'arpeggio_most_deaths';
+export const maxDeathsHeader = 'arpeggio_most_deaths';
 
 /** Header of a message that may have caused a worker's death: `[retries, death, atOnce]` (`Suspicion`). */
 export const suspectHeader = 'arpeggio_suspect';

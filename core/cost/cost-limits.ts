@@ -7,7 +7,7 @@ export const costLimits = {
   /** Maximum idle time before one task that is charged to the task's run. */
   claimMs: 30 * minuteMs,
   /** Interval at which the time of idle pods is charged. */
-  settleEveryMs: minuteMs,
+  chargeIdleIntervalMs: minuteMs,
   /** How long the account of a deleted pod is retained, so that late events of its worker are not counted twice. */
   closedKeptMs: 60 * minuteMs,
   /** How many of a run's most expensive steps are stored, and how many are shown. */

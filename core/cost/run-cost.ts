@@ -30,12 +30,12 @@ export function withCharges(before: RunCost | undefined, more: ReadonlyMap<numbe
 }
 
 /** Returns the most expensive steps. Any GPU time ranks above slot time. */
-function costliest(steps: readonly Charge[], most: number): readonly Charge[] {
-  if (steps.length <= most) return steps;
+function costliest(steps: readonly Charge[], limit: number): readonly Charge[] {
+  if (steps.length <= limit) return steps;
   const compare = (one: Use, other: Use): number =>
     other.gpuMs + other.gpuIdleMs - one.gpuMs - one.gpuIdleMs ||
     other.slotMs + other.slotIdleMs - one.slotMs - one.slotIdleMs;
-  return steps.toSorted(compare).slice(0, most);
+  return steps.toSorted(compare).slice(0, limit);
 }
 
 /**

@@ -6,7 +6,7 @@ import { isPythonJson } from '../base/python-json.ts';
 import { isLongerThan } from '../base/utf8-length.ts';
 import { decodeBytes, encodeBytes } from '../celery/base64.ts';
 import { celeryException, encodeException, type CeleryException } from '../celery/exception.ts';
-import { mergedHeader, MOST_MERGED_RESULT_BYTES, unsharedAdvice } from '../celery/merged-call.ts';
+import { mergedHeader, MAX_MERGED_RESULT_BYTES, unsharedAdvice } from '../celery/merged-call.ts';
 import type { ResultMeta } from '../celery/result-meta.ts';
 import { decodeString } from '../celery/signature.ts';
 import type { TaskMessage } from '../celery/task-message.ts';
@@ -62,10 +62,10 @@ export function failureOf(into: string, { resultText, traceback = null }: Result
 function successOf(into: string, outcome: EndOutcome & { readonly kind: 'Succeeded' }): MergedOutcome {
   const { isReference, valueText, valueBytes: binary } = outcome;
   const success = { into, status: 'SUCCESS', resultText: nullText, traceback: null } as const;
-  const tooLong = (): MergedOutcome => unshared(into, `it has more than ${MOST_MERGED_RESULT_BYTES / 2 ** 20} MiB`);
-  if (binary !== undefined) return binary.length > MOST_MERGED_RESULT_BYTES ? tooLong() : { ...success, binary };
+  const tooLong = (): MergedOutcome => unshared(into, `it has more than ${MAX_MERGED_RESULT_BYTES / 2 ** 20} MiB`);
+  if (binary !== undefined) return binary.length > MAX_MERGED_RESULT_BYTES ? tooLong() : { ...success, binary };
   const resultText = isReference === true ? valueText : outcome.resultText;
-  if (resultText === undefined || isLongerThan(resultText, MOST_MERGED_RESULT_BYTES)) return tooLong();
+  if (resultText === undefined || isLongerThan(resultText, MAX_MERGED_RESULT_BYTES)) return tooLong();
   return { ...success, resultText };
 }
 

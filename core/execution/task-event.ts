@@ -52,11 +52,11 @@ function revocationOf(outcome: Outcome): object {
 }
 
 /** Celery truncates the repr of a result to the same length. */
-const mostShown = 1_024;
+const maxReprLength = 1_024;
 
 function shownResult(text: JsonText): string {
   // A long text is not parsed, because that would block other tasks.
-  return cut(text.length > mostShown ? text : pythonRepr(parsePythonJson(text)));
+  return cut(text.length > maxReprLength ? text : pythonRepr(parsePythonJson(text)));
 }
 
 /** Formats an exception, given as JSON in the form of the result store. */
@@ -66,5 +66,5 @@ function shownException(text: JsonText): string {
 }
 
 function cut(text: string): string {
-  return text.length > mostShown ? `${text.slice(0, mostShown - 3)}...` : text;
+  return text.length > maxReprLength ? `${text.slice(0, maxReprLength - 3)}...` : text;
 }

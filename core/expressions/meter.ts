@@ -40,7 +40,7 @@ export function meterExpression(root: SyntaxNode, meter: Meter): void {
   for (const node of seen) meterNode(node, meter, costs.get(node) ?? free);
 }
 
-type CostOf = (value: unknown, most: number) => number;
+type CostOf = (value: unknown, max: number) => number;
 
 const free: CostOf = () => 0;
 const comparing = new Set(['==', '!=', '<', '<=', '>', '>=', 'in', '+', '*']);
@@ -84,8 +84,8 @@ function spend(meter: Meter, work: number): void {
   if (meter.left < 0) throw exhausted;
 }
 
-function patternCost(value: unknown, most: number): number {
-  const length = weightOf(value, most);
+function patternCost(value: unknown, max: number): number {
+  const length = weightOf(value, max);
   return length <= shortPattern ? length : length * longPatternPasses;
 }
 
@@ -99,14 +99,14 @@ function countOf(value: unknown): number {
  * The size of a value: 1 for each value inside it, and 1 for each character. Counting stops once the size exceeds
  * `max`.
  */
-export function weightOf(value: unknown, most: number): number {
+export function weightOf(value: unknown, max: number): number {
   let weight = 0;
   const left: unknown[] = [value];
-  while (left.length > 0 && weight <= most) {
+  while (left.length > 0 && weight <= max) {
     const item = left.pop();
     weight += 1;
     if (typeof item === 'string') weight += item.length;
-    else if (countOf(item) > most) return weight + countOf(item);
+    else if (countOf(item) > max) return weight + countOf(item);
     else if (typeof item === 'object' && item !== null) for (const part of withinOf(item)) left.push(part);
   }
   return weight + left.length;

@@ -43,7 +43,7 @@ export function newLanguage(): Environment {
   return language;
 }
 
-const mostKnown = 256;
+const maxCacheEntries = 256;
 
 /** Caches parsed expressions, because thousands of members of a group can have the same text. */
 export function remembered<T>(read: (text: string) => Result<T, string>): (text: string) => Result<T, string> {
@@ -51,7 +51,7 @@ export function remembered<T>(read: (text: string) => Result<T, string>): (text:
   return (text) => {
     const found = known.get(text);
     if (found !== undefined) return found;
-    if (known.size >= mostKnown) known.clear();
+    if (known.size >= maxCacheEntries) known.clear();
     const result = read(text);
     if (text.length <= limits.conditionCharacters) known.set(text, result);
     return result;

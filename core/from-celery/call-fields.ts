@@ -41,8 +41,8 @@ const translated = [
   cacheOption,
   retryOption,
 ];
-const mostUrgent = 9;
-const mostInMessage = 255;
+const highestPriority = 9;
+const maxAmqpPriority = 255;
 
 /** Throws `Untranslatable` for an invalid option. */
 export function callFieldsOf(task: string, given: Parts, path: string, reading: OptionReading): TaskOptions {
@@ -96,9 +96,9 @@ function ownOptions(given: Parts): Fields {
 /** `above` is set for a RabbitMQ priority that is higher than any priority of a Workflow. */
 function priorityOf(given: number | undefined, reading: OptionReading): { priority?: number; above?: number } {
   if (given === undefined) return {};
-  const number = Math.min(Math.max(Math.trunc(given), 0), mostInMessage);
-  const within = Math.min(number, mostUrgent);
-  if (!reading.servesHighestFirst) return { priority: mostUrgent - within };
+  const number = Math.min(Math.max(Math.trunc(given), 0), maxAmqpPriority);
+  const within = Math.min(number, highestPriority);
+  if (!reading.servesHighestFirst) return { priority: highestPriority - within };
   return number > within ? { priority: within, above: number } : { priority: within };
 }
 

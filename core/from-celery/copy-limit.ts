@@ -6,7 +6,7 @@ import { Untranslatable } from './untranslatable.ts';
 import type { Parts } from './wire-signature.ts';
 
 /** A million copies take about half a second. */
-const mostCopies = 1_000_000;
+const maxCopies = 1_000_000;
 
 interface Copied {
   readonly args: readonly JsonPart[];
@@ -23,11 +23,11 @@ export class CopyLimit {
   count({ args, kwargs, options }: Copied, path: string): void {
     this.#copies += args.length + kwargs.size + options.size;
     for (const { text } of [...args, ...kwargs.values(), ...options.values()]) this.#length += text.length;
-    if (this.#copies <= mostCopies && this.#length <= limits.sentCanvasBytes) return;
-    const most = this.#copies > mostCopies ? mostCopies : `${limits.sentCanvasBytes / 2 ** 20} MiB`;
+    if (this.#copies <= maxCopies && this.#length <= limits.sentCanvasBytes) return;
+    const exceeded = this.#copies > maxCopies ? maxCopies : `${limits.sentCanvasBytes / 2 ** 20} MiB`;
     throw new Untranslatable(
       path,
-      `gets arguments from the groups around it, which copy more than ${most} of them in all; pass a list as one argument, or the address of the data`,
+      `gets arguments from the groups around it, which copy more than ${exceeded} of them in all; pass a list as one argument, or the address of the data`,
     );
   }
 }

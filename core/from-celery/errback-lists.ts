@@ -33,7 +33,7 @@ export function withErrbacks(element: Element, linkError: readonly Element[]): E
   return linkError.length === 0 && element.linkError.length === 0 ? element : { ...element, linkError };
 }
 
-const mostCopiedCharacters = 100_000_000;
+const maxCopiedCharacters = 100_000_000;
 
 /**
  * Limits the total size of copied errbacks. Errbacks of errbacks multiply, so a message of a few kilobytes can expand
@@ -47,10 +47,10 @@ export class ErrbackCopies {
    */
   count(errbacks: readonly Element[], more = 0): void {
     this.#characters += errbacks.reduce((sum, errback) => sum + keyOf(errback).length, more);
-    if (this.#characters <= mostCopiedCharacters) return;
+    if (this.#characters <= maxCopiedCharacters) return;
     throw new Untranslatable(
       'canvas',
-      `needs more than ${mostCopiedCharacters} characters of copies of its errbacks; give them to fewer tasks, or give them smaller arguments`,
+      `needs more than ${maxCopiedCharacters} characters of copies of its errbacks; give them to fewer tasks, or give them smaller arguments`,
     );
   }
 }

@@ -16,7 +16,7 @@ export const widestWrittenGroup = 20;
  * A collapsed group stores one list, as long as the group, for each header name. A group with more names is not
  * collapsed.
  */
-const mostHeaderNames = 64;
+const maxHeaderNames = 64;
 
 /**
  * `Sayable`: collapse only the groups that a `map` in a spec can express exactly. `All`: every group whose members have
@@ -76,7 +76,7 @@ function mapOf(members: readonly Element[]): MapElement | undefined {
   if (elementsIn(first).some((each) => each.kind === 'Map' || isNamedOrWaits(each))) return undefined;
   const shape = shapeOf(first);
   if (!members.every((member) => shapeOf(member) === shape)) return undefined;
-  if (headerNames(members.flatMap(tasksIn)).size > mostHeaderNames) return undefined;
+  if (headerNames(members.flatMap(tasksIn)).size > maxHeaderNames) return undefined;
   const rows = members.map(tasksIn);
   let next = 0;
   const each = withTasks(first, (task) => {

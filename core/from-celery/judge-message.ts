@@ -31,7 +31,7 @@ export type CanvasVerdict =
 export interface CanvasContext extends Pick<Surroundings, 'taskQueueOf' | 'declaredOf' | 'servesHighestFirst'> {
   readonly nowMs: number;
   /** See `BrokerTraits`. Default: no limit. */
-  readonly mostHeaderBytes?: number;
+  readonly maxHeaderBytes?: number;
 }
 
 export function judgeMessage(message: TaskMessage, { nowMs, ...context }: CanvasContext): CanvasVerdict {
@@ -49,15 +49,15 @@ export function judgeMessage(message: TaskMessage, { nowMs, ...context }: Canvas
 }
 
 /** The caller's headers are stored in an annotation, and all annotations of an object are limited to 256 KiB. */
-const mostCallerHeaderBytes = 64 * 1024;
+const maxCallerHeaderBytes = 64 * 1024;
 
-function judgeCall(name: string, message: TaskMessage, { nowMs, mostHeaderBytes }: CanvasContext): CanvasVerdict {
+function judgeCall(name: string, message: TaskMessage, { nowMs, maxHeaderBytes }: CanvasContext): CanvasVerdict {
   const call = templateCallOf(name, message, nowMs);
   if (!call.ok) return refused(call.error);
   const { headers } = sentRunOf(message, false);
-  const mostBytes = Math.min(mostHeaderBytes ?? Infinity, mostCallerHeaderBytes);
-  if (utf8Length(JSON.stringify(headers ?? {})) > mostBytes)
-    return refused(`the call has more than ${mostBytes} bytes of headers and stamps; pass them as parameters`);
+  const maxBytes = Math.min(maxHeaderBytes ?? Infinity, maxCallerHeaderBytes);
+  if (utf8Length(JSON.stringify(headers ?? {})) > maxBytes)
+    return refused(`the call has more than ${maxBytes} bytes of headers and stamps; pass them as parameters`);
   return { verdict: 'Template', call: call.value, caller: defined({ headers }) };
 }
 
@@ -105,10 +105,10 @@ function ended(status: 'FAILURE' | 'REVOKED', exception: CeleryException): Canva
 function translated(
   canvas: JsonPart | string,
   sent: SentRun,
-  surroundings: Surroundings & Pick<CanvasContext, 'mostHeaderBytes'>,
+  surroundings: Surroundings & Pick<CanvasContext, 'maxHeaderBytes'>,
 ): CanvasVerdict {
   try {
-    const checkHeaders = headersUpTo(surroundings.mostHeaderBytes ?? Infinity, sent.headers);
+    const checkHeaders = headersUpTo(surroundings.maxHeaderBytes ?? Infinity, sent.headers);
     const result = translateCanvas(canvas, {
       ...surroundings,
       checkHeaders,

@@ -62,10 +62,10 @@ function fitsTopic(pattern: readonly string[], words: readonly string[]): boolea
   // The numbers of words that the pattern can have matched so far, in ascending order.
   let counts = [0];
   for (const part of pattern) {
-    const [least = Infinity] = counts;
+    const [min = Infinity] = counts;
     counts =
       part === '#'
-        ? Array.from({ length: words.length + 1 }, (_, count) => count).filter((count) => count >= least)
+        ? Array.from({ length: words.length + 1 }, (_, count) => count).filter((count) => count >= min)
         : counts.filter((at) => at < words.length && (part === '*' || part === words[at])).map((at) => at + 1);
   }
   return counts.includes(words.length);

@@ -33,19 +33,19 @@ export interface MessageReading {
   readonly checkHeaders: (headers: ReadonlyMap<string, JsonText>, path: string) => void;
 }
 
-const longestHeaderName = 255;
+const maxHeaderNameBytes = 255;
 
 /** Builds the check that a task's headers, together with those of the entire canvas, fit into `maxBytes`. */
-export function headersUpTo(mostBytes: number, ofCanvas: SentMessage['headers'] = {}): MessageReading['checkHeaders'] {
+export function headersUpTo(maxBytes: number, ofCanvas: SentMessage['headers'] = {}): MessageReading['checkHeaders'] {
   const sizeOf = (headers: Iterable<readonly [string, string]>): number =>
     [...headers].reduce((sum, [name, text]) => sum + name.length + text.length, 0);
-  const remainingBytes = mostBytes - sizeOf(Object.entries(ofCanvas));
+  const remainingBytes = maxBytes - sizeOf(Object.entries(ofCanvas));
   return (headers, path) => {
-    const long = [...headers.keys()].find((name) => utf8Length(name) > longestHeaderName);
+    const long = [...headers.keys()].find((name) => utf8Length(name) > maxHeaderNameBytes);
     if (long !== undefined)
       throw new Untranslatable(path, `has the header ${named(long)}; give it a name of at most 255 bytes`);
     if (sizeOf(headers) > remainingBytes)
-      throw new Untranslatable(path, `has more than ${mostBytes} bytes of headers and stamps; pass them as arguments`);
+      throw new Untranslatable(path, `has more than ${maxBytes} bytes of headers and stamps; pass them as arguments`);
   };
 }
 

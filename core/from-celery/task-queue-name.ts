@@ -1,6 +1,6 @@
 // Derives the name of a TaskQueue, which must be a valid Kubernetes object name, from the name of a Celery queue.
 
-const longestName = 253;
+const maxNameLength = 253;
 
 /** Celery's own queue for tasks without a route, unless the app sets `task_default_queue`. */
 export const usualDefaultQueue = 'celery';
@@ -18,5 +18,5 @@ export function taskQueueName(queue: string, defaultQueue: string = usualDefault
     .replace(/[^a-z0-9.]+/g, '-')
     .replace(/[-.]*\.[-.]*/g, '.')
     .replace(/^[-.]+|[-.]+$/g, '');
-  return name === '' || name.length > longestName ? undefined : name;
+  return name === '' || name.length > maxNameLength ? undefined : name;
 }

@@ -4,7 +4,7 @@ import type { RunView } from '../workflow/evaluate/run-view.ts';
 import { isOver } from '../workflow/evaluate/element-state.ts';
 import type { TaskTimes } from '../workflow/status/task-times.ts';
 import { milestonesOf } from './run-shape.ts';
-import { hitsByStep, mostTimedSteps, secondsOf } from './step-durations.ts';
+import { hitsByStep, maxTimedSteps, secondsOf } from './step-durations.ts';
 import type { RunStepTimes } from './step-times.ts';
 
 /** The timings of an earlier run of the same shape. Stored as JSON, which other operator versions also read. */
@@ -19,13 +19,13 @@ export interface PastTimes {
 }
 
 /** Sanity limit for a stored duration. A greater value would not give a valid end time. */
-const mostSeconds = 1e9;
+const maxSeconds = 1e9;
 
 /** Parses stored timings. Returns undefined for malformed data, because others can write to the same Redis. */
 export function parsePastTimes(text: string): PastTimes | undefined {
   try {
     const { seconds, ends, hits, steps } = JSON.parse(text) as Partial<PastTimes>;
-    const isSound = typeof seconds === 'number' && seconds >= 0 && seconds < mostSeconds && typeof ends === 'object';
+    const isSound = typeof seconds === 'number' && seconds >= 0 && seconds < maxSeconds && typeof ends === 'object';
     if (!isSound || (ends as unknown) === null) return undefined;
     return { seconds, ends, ...(Array.isArray(hits) ? { hits } : {}), ...(steps instanceof Object ? { steps } : {}) };
   } catch {
@@ -48,7 +48,7 @@ export interface Reached {
 export function pastTimesOf(view: RunView, times: TaskTimes): PastTimes {
   const { plan, evaluation } = view;
   const ended = milestonesOf(plan).filter((step) => isOver(evaluation.states[step] ?? 'Waiting'));
-  const hits = [...hitsByStep(view).keys()].sort((one, other) => one - other).slice(-mostTimedSteps);
+  const hits = [...hitsByStep(view).keys()].sort((one, other) => one - other).slice(-maxTimedSteps);
   return {
     ...(hits.length === 0 ? {} : { hits }),
     seconds: secondsOf(times.lastEnd),

@@ -36,10 +36,10 @@ export interface PastDetails {
 }
 
 /** Size limits of a record. `names` applies to the names of tasks and to those of queues. */
-const most = { names: 50, labels: 20, failures: 20, messageCharacters: 512, specCharacters: 32 * 1024 } as const;
+const recordLimits = { names: 50, labels: 20, failures: 20, messageCharacters: 512, specCharacters: 32 * 1024 } as const;
 
 /** The spec of a run with more steps is too long to store, so it is not even serialized. */
-const mostStepsOfSpec = 2_000;
+const maxStepsOfStoredSpec = 2_000;
 
 export interface EndedRun {
   readonly workflow: Workflow;
@@ -57,10 +57,10 @@ export function pastSummary({ workflow, status, view, queueOf }: EndedRun): Past
   const [{ message } = { message: '' }] = conditions;
   const { tasks, queues } = tasksAndQueuesOf(view, queueOf);
   return {
-    ...{ uid: runUidOf(workflow), workflow: name, state, message: cutText(message, most.messageCharacters) },
+    ...{ uid: runUidOf(workflow), workflow: name, state, message: cutText(message, recordLimits.messageCharacters) },
     ...defined({ startedAt, duration, run: status.run === run48Of(runUidOf(workflow)) ? undefined : status.run }),
     ...{ finishedAt, total, done, failed, tasks, queues },
-    labels: Object.fromEntries(Object.entries(labels).slice(0, most.labels)),
+    labels: Object.fromEntries(Object.entries(labels).slice(0, recordLimits.labels)),
   };
 }
 
@@ -69,14 +69,14 @@ export function runOfPast({ uid, run }: PastSummary): string {
 }
 
 export function pastDetails({ workflow: { spec }, status, view, times }: EndedRun): PastDetails {
-  const text = view.plan.steps.length > mostStepsOfSpec ? undefined : stringifyJson(spec);
-  const failures = (status.failures ?? []).slice(0, most.failures);
+  const text = view.plan.steps.length > maxStepsOfStoredSpec ? undefined : stringifyJson(spec);
+  const failures = (status.failures ?? []).slice(0, recordLimits.failures);
   return {
     failures: failures.map(({ path, name, task, member, taskId, type, message, pool, worker }) => {
       return { path, type, ...defined({ name, task, member, taskId, message, pool, worker }) };
     }),
     steps: stepDurations(view, times),
-    ...(text === undefined || text.length > most.specCharacters ? {} : { spec }),
+    ...(text === undefined || text.length > recordLimits.specCharacters ? {} : { spec }),
   };
 }
 
@@ -94,7 +94,7 @@ function tasksAndQueuesOf({ plan, state }: RunView, queueOf: EndedRun['queueOf']
     const queue = member === undefined ? undefined : queueOf(slotOf(plan, state.maps, step.index, member));
     if (queue !== undefined) queues.add(queue);
   }
-  return { tasks: [...tasks].slice(0, most.names), queues: [...queues].slice(0, most.names) };
+  return { tasks: [...tasks].slice(0, recordLimits.names), queues: [...queues].slice(0, recordLimits.names) };
 }
 
 /** Parses a stored summary. Returns undefined if this version cannot read it. */

@@ -4,17 +4,17 @@ import type { MapStep, Plan, PlanStep } from '../canvas/plan.ts';
 import { timedSteps } from './step-durations.ts';
 
 /** Larger runs have no shape, because computing it would take too long. */
-const mostSteps = 10_000;
+const maxSteps = 10_000;
 
 /** Maximum number of steps that are used to measure progress. */
-const mostMilestones = 24;
+const maxMilestones = 24;
 
 /**
  * Returns a string that is equal for runs with the same tree of the same tasks on the same queues, whatever their
  * arguments and names. The list of a map contributes its approximate length. Returns undefined for very large runs.
  */
 export function shapeOf({ steps }: Plan): string | undefined {
-  return steps.length > mostSteps ? undefined : steps.map(shapeOfStep).join('\n');
+  return steps.length > maxSteps ? undefined : steps.map(shapeOfStep).join('\n');
 }
 
 function shapeOfStep(step: PlanStep): string {
@@ -35,7 +35,7 @@ export function itemsOf({ over }: MapStep): number | undefined {
 /** Returns the steps whose end times measure the progress of a run. All runs of a shape have the same ones. */
 export function milestonesOf({ steps }: Plan): readonly number[] {
   const timed = timedSteps(steps);
-  const every = Math.max(1, timed.length / mostMilestones);
-  const count = Math.min(timed.length, mostMilestones);
+  const every = Math.max(1, timed.length / maxMilestones);
+  const count = Math.min(timed.length, maxMilestones);
   return Array.from({ length: count }, (_, at) => timed[Math.floor(at * every)]?.index ?? 0);
 }

@@ -11,7 +11,7 @@ import { isCachedAt, tickMs } from '../workflow/state/slots.ts';
 import type { TaskTimes } from '../workflow/status/task-times.ts';
 
 /** Maximum number of steps whose duration is stored. */
-export const mostTimedSteps = 100;
+export const maxTimedSteps = 100;
 
 /** Returns the durations of tasks outside maps, and of maps as a whole. If there are too many, the longest are kept. */
 export function stepDurations(view: RunView, times: TaskTimes): readonly PastStep[] {
@@ -34,7 +34,7 @@ export function stepDurations(view: RunView, times: TaskTimes): readonly PastSte
       };
       return { step: step.index, row };
     });
-  const longest = rows.toSorted((one, other) => other.row.seconds - one.row.seconds).slice(0, mostTimedSteps);
+  const longest = rows.toSorted((one, other) => other.row.seconds - one.row.seconds).slice(0, maxTimedSteps);
   return longest.sort((one, other) => one.step - other.step).map(({ row }) => row);
 }
 

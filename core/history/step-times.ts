@@ -6,7 +6,7 @@ import type { RunView } from '../workflow/evaluate/run-view.ts';
 import { forEachTaskSlot } from '../workflow/state/layout.ts';
 import { isCachedAt, tickMs } from '../workflow/state/slots.ts';
 import type { TaskTimes } from '../workflow/status/task-times.ts';
-import { mostTimedSteps, secondsOf, timedSteps } from './step-durations.ts';
+import { maxTimedSteps, secondsOf, timedSteps } from './step-durations.ts';
 
 /** The timings of one step. Stored as JSON, which other operator versions also read. */
 export interface StepTimes {
@@ -21,7 +21,7 @@ export interface StepTimes {
 /** The timings of all steps of a run, by the key from `timingKeysOf`. */
 export type RunStepTimes = Readonly<Record<string, StepTimes | undefined>>;
 
-const atOnceTicks = 5_000 / tickMs;
+const burstTicks = 5_000 / tickMs;
 const known = new WeakMap<Plan, readonly number[]>();
 
 /**
@@ -35,7 +35,7 @@ export function timedAs(plan: Plan): readonly number[] {
 }
 
 function firstAlike(steps: readonly PlanStep[]): readonly number[] {
-  if (steps.length <= mostTimedSteps) return steps.map(({ index }) => index);
+  if (steps.length <= maxTimedSteps) return steps.map(({ index }) => index);
   const firsts = new Map<string, number>();
   return steps.map((step) => {
     const pattern = `${step.path.replaceAll(/(group|header)\[\d+\]/g, '$1')} ${step.kind === 'Task' ? step.task : ''}`;
@@ -57,11 +57,11 @@ export function stepTimesOf(view: RunView, times: TaskTimes): RunStepTimes {
     found.set(key, { took: Math.max(took, found.get(key)?.took ?? 0) });
   }
   for (const [step, dues] of duesInMaps(view, times)) {
-    const first = dues.reduce((least, due) => Math.min(least, due));
+    const first = dues.reduce((earliest, due) => Math.min(earliest, due));
     const after = secondsOf(Math.max(0, first - times.dueAt(outermostOf(plan, step), 0)));
-    found.set(keys[step.index] ?? step.index, { after, tasks: dues.filter((due) => due < first + atOnceTicks).length });
+    found.set(keys[step.index] ?? step.index, { after, tasks: dues.filter((due) => due < first + burstTicks).length });
   }
-  return Object.fromEntries([...found].slice(0, 2 * mostTimedSteps));
+  return Object.fromEntries([...found].slice(0, 2 * maxTimedSteps));
 }
 
 /** Whether the task really ran. A cache hit does not count, because it says nothing about how long the task takes. */
@@ -94,13 +94,13 @@ function duesInMaps(view: RunView, times: TaskTimes): ReadonlyMap<PlanStep, read
 }
 
 /** Sanity limit for stored timings. Invalid values are ignored, because others can write to the same Redis. */
-const mostSeconds = 1e9;
+const maxSeconds = 1e9;
 
 /** Returns one timing field of a step across earlier runs, in ascending order. */
 export function pastValues(past: readonly RunStepTimes[], key: number, field: keyof StepTimes): readonly number[] {
   const values = past.map((run) => run[key]?.[field]);
   const sound = values.filter((value): value is number => typeof value === 'number' && value >= 0);
-  return sound.filter((value) => value < mostSeconds).sort((one, other) => one - other);
+  return sound.filter((value) => value < maxSeconds).sort((one, other) => one - other);
 }
 
 /** The lower median. */

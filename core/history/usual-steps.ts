@@ -1,7 +1,7 @@
 // Finds past runs that are comparable to a given run, and computes how long each step typically took in them, so that
 // users can see whether a step is slower than usual.
 import type { PastStep, PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
-import { mostTimedSteps } from './step-durations.ts';
+import { maxTimedSteps } from './step-durations.ts';
 
 export type TimedRun = Pick<PastWorkflowFields, 'state' | 'total' | 'tasks' | 'queues' | 'steps'>;
 
@@ -26,7 +26,7 @@ export function mayBeAlike(run: TimedRun, other: TimedRun): boolean {
  */
 export function hasStepsOf({ steps = [] }: TimedRun, other: TimedRun): boolean {
   const shared = steps.filter((step) => twinIn(other, step) !== undefined).length;
-  return shared === steps.length || (shared > 0 && other.steps?.length === mostTimedSteps);
+  return shared === steps.length || (shared > 0 && other.steps?.length === maxTimedSteps);
 }
 
 /**

@@ -6,7 +6,7 @@ import { decodeTaskId, encodeTaskId, maxAttempt } from '../base/task-id.ts';
 export type IdRange = readonly [first: string, last: string];
 
 /** Maximum number of recent rounds whose logs are searched. Each manual retry of a run starts a round. */
-const mostRounds = 10;
+const maxRounds = 10;
 
 /**
  * The ranges for all attempts of the step, or map member, with this id. Any other task keeps one id for all attempts.
@@ -14,7 +14,7 @@ const mostRounds = 10;
 export function rangesOfStep(id: string): readonly IdRange[] {
   const fields = decodeTaskId(id);
   if (fields === undefined) return [[id, id]];
-  return Array.from({ length: Math.min(fields.round + 1, mostRounds) }, (_, back) => {
+  return Array.from({ length: Math.min(fields.round + 1, maxRounds) }, (_, back) => {
     const round = fields.round - back;
     return [encodeTaskId({ ...fields, round, attempt: 0 }), encodeTaskId({ ...fields, round, attempt: maxAttempt })];
   });

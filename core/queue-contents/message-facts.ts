@@ -26,7 +26,7 @@ export interface MessageFacts {
 
 export interface Shown {
   /** Maximum number of characters of the arguments that are shown. */
-  readonly mostCharacters: number;
+  readonly maxCharacters: number;
   readonly inflate?: Inflate;
 }
 
@@ -50,12 +50,12 @@ export function factsOf(message: ShownMessage, shown: Shown): MessageFacts {
 
 function argumentsOf(
   { text, isCut }: ShownMessage,
-  { mostCharacters, inflate }: Shown,
+  { maxCharacters, inflate }: Shown,
 ): Pick<MessageFacts, 'args' | 'kwargs'> {
   const decoded = isCut ? undefined : decodeTaskMessage(text, inflate);
   if (decoded?.ok !== true) return { args: undefined, kwargs: undefined };
   const { argsText, kwargsText } = decoded.value;
-  return { args: shorten(argsText, mostCharacters), kwargs: shorten(kwargsText, mostCharacters) };
+  return { args: shorten(argsText, maxCharacters), kwargs: shorten(kwargsText, maxCharacters) };
 }
 
 function beforeOf(value: unknown): MessageFacts['before'] {

@@ -25,11 +25,11 @@ export interface ResultSurroundings {
   readonly namespace: string;
   readonly workflow: string | undefined;
   /** Maximum number of characters of the result that are shown. */
-  readonly mostCharacters: number;
+  readonly maxCharacters: number;
 }
 
 export function showTaskResult(kept: KeptResult, surroundings: ResultSurroundings): TaskResult {
-  const { namespace, workflow, mostCharacters } = surroundings;
+  const { namespace, workflow, maxCharacters } = surroundings;
   const { id: name, bytes, expiresAtMs } = kept;
   const decoded = kept.isWhole ? decodeResultMeta(kept.text) : undefined;
   return {
@@ -37,23 +37,23 @@ export function showTaskResult(kept: KeptResult, surroundings: ResultSurrounding
     kind: 'TaskResult',
     metadata: { name, namespace, uid: name, creationTimestamp: null, labels: {} },
     state: statusOf(kept.text) ?? '',
-    ...(decoded?.ok === true ? outcomeOf(decoded.value, mostCharacters) : {}),
+    ...(decoded?.ok === true ? outcomeOf(decoded.value, maxCharacters) : {}),
     ...(decoded?.ok === false ? { error: decoded.error.message } : {}),
     bytes,
     ...defined({ workflow, expirationTime: expiresAtMs === undefined ? undefined : timeOf(expiresAtMs) }),
   };
 }
 
-function outcomeOf(result: StoredResult, most: number): Partial<TaskResultFields> {
+function outcomeOf(result: StoredResult, maxCharacters: number): Partial<TaskResultFields> {
   const { status: state, excType, excMessageText, traceback, dateDone, worker } = result;
   const message = exceptionText(excMessageText);
   const error = excType === undefined ? undefined : `${excType}${message === '' ? '' : `: ${message}`}`;
   return {
     state,
     ...defined({
-      result: error === undefined ? shorten(result.resultText, most) : undefined,
-      error: error && shorten(error, most),
-      traceback: traceback === null ? undefined : shorten(traceback, most),
+      result: error === undefined ? shorten(result.resultText, maxCharacters) : undefined,
+      error: error && shorten(error, maxCharacters),
+      traceback: traceback === null ? undefined : shorten(traceback, maxCharacters),
       doneTime: dateDone ?? undefined,
       worker,
     }),

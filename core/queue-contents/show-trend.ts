@@ -39,12 +39,12 @@ export function showTrend(metadata: ObjectMetadata, { kind, measures, samples }:
 
 /** The columns of a trend: the number of minutes with data, and the maximum of one measure. */
 export function trendColumns(measure: string): readonly Column<Trend>[] {
-  const most = ({ points }: Trend): number | undefined => {
+  const peakOf = ({ points }: Trend): number | undefined => {
     const known = points.map((point) => point[measure]).filter((value) => typeof value === 'number');
     return known.length === 0 ? undefined : Math.max(...known);
   };
   return [
     { name: 'Minutes', type: 'integer', description: 'Minutes with numbers.', cell: ({ points }) => points.length },
-    { name: `Most-${measure}`, type: 'integer', description: 'The highest of the last day.', cell: most },
+    { name: `Most-${measure}`, type: 'integer', description: 'The highest of the last day.', cell: peakOf },
   ];
 }

@@ -36,7 +36,7 @@ export interface TaskDetails {
   /** The entry of the result store for the task's id. */
   readonly stored?: StoredResult | undefined;
   /** Maximum number of characters of the error that are shown. */
-  readonly mostCharacters: number;
+  readonly maxCharacters: number;
   /** Whether the task was requested on its own. Only then are its result and traceback shown. */
   readonly isAlone: boolean;
 }
@@ -94,28 +94,28 @@ function timeText(ms: number): string {
 type Outcome = Pick<WorkflowTaskFields, 'pool' | 'worker' | 'errorType' | 'errorMessage' | 'result' | 'traceback'>;
 
 function outcomeOf(details: TaskDetails): Outcome {
-  const { failure, stored, mostCharacters, isAlone } = details;
+  const { failure, stored, maxCharacters, isAlone } = details;
   const kept = failure === undefined ? undefined : decodeFailure(failure);
   const nodename = kept?.worker ?? stored?.worker;
   return {
     ...(nodename === undefined ? {} : shownWorker(nodename)),
-    ...(kept === undefined ? {} : errorOf(kept, mostCharacters)),
+    ...(kept === undefined ? {} : errorOf(kept, maxCharacters)),
     ...(isAlone ? wholeOutcomeOf(kept, details) : {}),
   };
 }
 
-function errorOf(failure: Failure, most: number): Pick<Outcome, 'errorType' | 'errorMessage'> {
+function errorOf(failure: Failure, maxCharacters: number): Pick<Outcome, 'errorType' | 'errorMessage'> {
   const { type, message } = readFailure(failure);
-  return { errorType: type, errorMessage: shorten(message, most) };
+  return { errorType: type, errorMessage: shorten(message, maxCharacters) };
 }
 
 function wholeOutcomeOf(
   kept: Failure | undefined,
-  { stored, mostCharacters }: TaskDetails,
+  { stored, maxCharacters }: TaskDetails,
 ): Pick<Outcome, 'result' | 'traceback'> {
   const traceback = stored?.traceback ?? decodeString(kept?.traceback);
   const result = stored?.status === 'SUCCESS' ? stored.resultText : undefined;
-  const cut = (text: string | undefined): string | undefined => text && shorten(text, mostCharacters);
+  const cut = (text: string | undefined): string | undefined => text && shorten(text, maxCharacters);
   return defined({ result: cut(result), traceback: cut(traceback) });
 }
 

@@ -8,9 +8,9 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { count, timestamp } from './leaf.ts';
 
 /** Maximum number of entries that the status lists, which is about 60 kB. */
-export const mostBeatEntries = 200;
-const mostCharacters = 300;
-const text = () => z.string().max(mostCharacters);
+export const maxBeatEntries = 200;
+const maxCharacters = 300;
+const text = () => z.string().max(maxCharacters);
 
 const failingSchema = z.strictObject({
   runs: count().describe('How many in a row. Of an entry that is sent every few seconds, not all are counted.'),
@@ -43,10 +43,10 @@ export const beatStatusSchema = z.strictObject({
   entryCount: count().describe('How many entries the schedule has.'),
   entries: z
     .array(beatEntrySchema)
-    .max(mostBeatEntries)
+    .max(maxBeatEntries)
     .meta({ 'x-kubernetes-list-type': 'atomic' })
     .describe(
-      `The entries by name. Of more than ${mostBeatEntries}, those with errors, failures and missed runs are listed, and then those that are due first.`,
+      `The entries by name. Of more than ${maxBeatEntries}, those with errors, failures and missed runs are listed, and then those that are due first.`,
     ),
 });
 
@@ -96,11 +96,11 @@ export function beatEntriesOf(cursors: Readonly<Record<string, string>>): readon
 
 /** Sanitizes and truncates a name or an error. They come from the app, and `kubectl describe` prints them unescaped. */
 export function shownBeatText(written: string): string {
-  return cutText(plainLine(written), mostCharacters);
+  return cutText(plainLine(written), maxCharacters);
 }
 
 export function beatStatusOf(all: readonly BeatEntry[]): BeatStatus {
-  const listed = all.toSorted((a, b) => compare(urgencyOf(a), urgencyOf(b))).slice(0, mostBeatEntries);
+  const listed = all.toSorted((a, b) => compare(urgencyOf(a), urgencyOf(b))).slice(0, maxBeatEntries);
   return { entryCount: all.length, entries: listed.toSorted((a, b) => compare(a.name, b.name)) };
 }
 

@@ -117,8 +117,8 @@ function checkRetryWhen({ when }: Fields, path: string, walk: Walk): void {
 }
 
 function checkBackoff({ backoff, maxBackoff }: Fields, path: string, walk: Walk): void {
-  const mostMs = maxBackoff === undefined ? retryDefaults.maxBackoffMs : msOf(maxBackoff);
-  if ((msOf(backoff) ?? 0) > (mostMs ?? Infinity))
+  const maxMs = maxBackoff === undefined ? retryDefaults.maxBackoffMs : msOf(maxBackoff);
+  if ((msOf(backoff) ?? 0) > (maxMs ?? Infinity))
     refuse(walk, path, 'is above maxBackoff, which is 10m when absent; raise maxBackoff as well');
 }
 

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { timestamp } from './leaf.ts';
 
-export const mostMessageCharacters = 32_768;
+export const maxConditionMessageLength = 32_768;
 
 /** A condition as the Kubernetes API conventions define it. `reasons.ts` lists the reasons. */
 const conditionSchema = z.strictObject({
@@ -21,7 +21,7 @@ const conditionSchema = z.strictObject({
     .describe('The cause, as one CamelCase word. It is stable, so scripts can compare it.'),
   message: z
     .string()
-    .max(mostMessageCharacters)
+    .max(maxConditionMessageLength)
     .describe('The cause in a sentence, with the remedy if something is wrong.'),
   lastTransitionTime: timestamp().describe('When status last changed.'),
   observedGeneration: z

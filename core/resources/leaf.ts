@@ -57,7 +57,7 @@ export const duration = () =>
  * durations. So the text is parsed once with days as hours and once with days as nanoseconds, and the difference is
  * added 24 times.
  */
-export function atMostHours(field: string, hours: number) {
+export function maxHoursRule(field: string, hours: number) {
   const [withHours, without] = ['h', 'ns'].map((unit) => `duration(self.replace('d', '${unit}'))`);
   const rule = `[${withHours} - ${without}].all(d, [d + d + d + d].all(q, ${without} + q + q + q + q + q + q <= duration('${hours}h')))`;
   return { 'x-kubernetes-validations': [{ rule, message: `${field} may be ${hours}h at most` }] };
@@ -67,10 +67,10 @@ export function atMostHours(field: string, hours: number) {
  * The longest duration that a spec may contain. The clock of a run, a 32-bit count of ticks, has a greater range
  * (`core/workflow/state/slots.ts`).
  */
-const longestSpanMs = 365 * 24 * 3_600_000;
+const maxDurationMs = 365 * 24 * 3_600_000;
 
 const tooLong = 'is longer than a year (8760h)';
-const isShort = (text: string): boolean => (parseDurationMs(text) ?? 0) <= longestSpanMs;
+const isShort = (text: string): boolean => (parseDurationMs(text) ?? 0) <= maxDurationMs;
 const lasts = (text: string): boolean => (parseDurationMs(text) ?? 1) > 0;
 
 /** A duration of at most a year, including zero. */

@@ -8,7 +8,7 @@ const annotation = `object.metadata.annotations[${key}]`;
  * The API server limits the cost of an expression, so a longer annotation is not searched. If it contains any null, an
  * argument is assumed to have been dropped.
  */
-const longest = 200_000;
+const maxAnnotationLength = 200_000;
 
 const open = '[\\[{]';
 const close = '[\\]}]';
@@ -33,7 +33,7 @@ export function buildKeptArgumentsExpression(pattern = lostNullPattern): string 
     `!has(object.metadata.annotations)`,
     `!(${key} in object.metadata.annotations)`,
     `!${text}.contains('":null')`,
-    `(size(${annotation}) <= ${longest} && !${text}.matches(r'${pattern}'))`,
+    `(size(${annotation}) <= ${maxAnnotationLength} && !${text}.matches(r'${pattern}'))`,
   ].join(' || ');
 }
 

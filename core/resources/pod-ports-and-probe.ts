@@ -7,7 +7,7 @@ import { z } from 'zod';
 export const healthPort = { name: 'health', containerPort: 8080 } as const;
 
 const portNumber = () => z.number().int().min(1).max(65_535);
-const seconds = (least: number) => z.number().int().min(least).max(604_800).exactOptional();
+const seconds = (min: number) => z.number().int().min(min).max(604_800).exactOptional();
 
 const portSchema = z.strictObject({
   name: z

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 
 const name = () => z.string().max(255);
-const amount = (least = 0) => z.int().min(least);
+const amount = (min = 0) => z.int().min(min);
 const ownField = (field: string) => `has a field of its own: write ${field} in spec`;
 const isRefused = (): boolean => false;
 

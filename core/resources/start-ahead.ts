@@ -1,7 +1,7 @@
 // The schemas for predictive scaling of a WorkerPool. With `autoscaling.startAhead`, the operator starts pods before
 // expected work arrives. The status shows how long pods take to start, and the predictions (`guesses`) that have pods.
 import { z } from 'zod';
-import { atMostHours, count, duration, timestamp } from './leaf.ts';
+import { maxHoursRule, count, duration, timestamp } from './leaf.ts';
 
 /** Maximum number of predictions in a pool's status, which is about 40 kB. */
 export const maxPredictions = 100;
@@ -14,7 +14,7 @@ export const startAheadSchema = duration()
   .describe(
     'Starts pods so that they are ready when work is expected, and keeps one that is needed again shortly. The value, such as 10m, is the longest time for which a pod waits for work that does not come, its start included. Give at least twice status.podStart.usual. Expected are timers, delayed messages, schedules, and steps of Workflows by the times of earlier runs. By default pods start only for work that is due.',
   )
-  .meta(atMostHours('startAhead', 24));
+  .meta(maxHoursRule('startAhead', 24));
 
 const time = () => z.string().max(32);
 

@@ -9,7 +9,7 @@ import { threadLimits } from './child-limits.ts';
 import { conditionsSchema, observedGeneration } from './condition.ts';
 import { deviceTimeSchema } from './device-time.ts';
 import { keepLogsSchema } from './keep-logs.ts';
-import { atMostHours, count, duration, objectName } from './leaf.ts';
+import { maxHoursRule, count, duration, objectName } from './leaf.ts';
 import type { ObjectMetadata } from './object-metadata.ts';
 import { portRules } from './pod-ports-and-probe.ts';
 import { podSettings } from './pod-settings.ts';
@@ -45,19 +45,19 @@ const autoscalingSchema = z
       .describe(
         'How long a task may wait for a slot, such as 30s. The operator measures how long tasks take, and computes the tasks for each slot from that. The start of a new pod adds to the wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot 1.',
       )
-      .meta(atMostHours('targetWait', 24)),
+      .meta(maxHoursRule('targetWait', 24)),
     scaleDownDelay: duration()
       .default('60s')
       .describe(
         'How long fewer pods must have been enough before pods are removed, such as 30s or 10m. The delay is at least a second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.',
       )
-      .meta(atMostHours('scaleDownDelay', 24)),
+      .meta(maxHoursRule('scaleDownDelay', 24)),
     idleTimeout: duration()
       .exactOptional()
       .describe(
         'How long one pod stays after the last task, such as 30m. Use it for pods that take minutes to start. The default is the value of scaleDownDelay.',
       )
-      .meta(atMostHours('idleTimeout', 168)),
+      .meta(maxHoursRule('idleTimeout', 168)),
     startAhead: startAheadSchema,
   })
   .meta({
@@ -149,7 +149,7 @@ export const workerPoolSpecSchema = z
       .describe(
         'How long a stopping pod may take to finish its running tasks, such as 30s or 2h. After that, unfinished tasks go back to their queues.',
       )
-      .meta(atMostHours('drainTimeout', 168)),
+      .meta(maxHoursRule('drainTimeout', 168)),
   })
   .meta({
     'x-kubernetes-validations': [

@@ -15,7 +15,7 @@ import type { WorkflowStatus } from './workflow-status.ts';
  * Each increment of `retryFailed` begins a round, and task ids count rounds from 0 to `maxRound`. One round is reserved
  * for recovery from data loss.
  */
-const mostRetries = maxRound - 1;
+const maxRetryFailed = maxRound - 1;
 
 /** Fields of the whole run. A Workflow's spec consists of these and of the fields of an element. */
 export const runFields = {
@@ -54,7 +54,7 @@ export const runFields = {
   retryFailed: z
     .int('must be an integer')
     .min(0, 'must be 0 or more')
-    .max(mostRetries, `may be ${mostRetries} at most`)
+    .max(maxRetryFailed, `may be ${maxRetryFailed} at most`)
     .exactOptional()
     .describe(
       'Raise this number after the run has ended to run its failed, lost and cancelled tasks again. May be changed, but never lowered.',

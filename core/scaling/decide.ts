@@ -47,7 +47,7 @@ export interface ScalingObservation {
 }
 
 /** The minimum delay before a scale-down, because there is no work for a moment between two steps of a chain. */
-const leastDelayMs = 1_000;
+const minDelayMs = 1_000;
 
 /**
  * The replica counts that were desired within the last `scaleDownDelay`, each with the time until which it was desired.
@@ -99,7 +99,7 @@ export function decide(
   if (spec.kind === 'Fixed') {
     return { replicas: spec.replicas, reason: 'Fixed', limit: 'NotAutoscaled', history: [] };
   }
-  const delayMs = Math.max(leastDelayMs, spec.scaleDownDelayMs);
+  const delayMs = Math.max(minDelayMs, spec.scaleDownDelayMs);
   const idleMs = Math.max(delayMs, spec.idleTimeoutMs ?? 0);
   const past = pastOf(seen, history, nowMs, idleMs);
   if (seen.demand === undefined) {

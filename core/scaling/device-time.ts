@@ -43,8 +43,8 @@ export interface DeviceAccount {
   readonly later: DeviceSeconds;
   /** The worker's last total. Undefined while it is unknown how much of it another operator has already counted. */
   readonly workedMs: number | undefined;
-  readonly leastBusy: number;
-  readonly mostBusy: number;
+  readonly minBusy: number;
+  readonly maxBusy: number;
 }
 
 /** The maximum age that the previous report may have had when it was read. */
@@ -57,7 +57,7 @@ export const noDeviceSeconds: DeviceSeconds = { busy: 0, idle: 0, unknown: 0 };
  * pod was counted.
  */
 export function openDeviceAccount(unknown: number, isCounted: boolean): DeviceAccount {
-  const nothing = { use: { held: 0 }, covered: noDeviceSeconds, leastBusy: 0, mostBusy: 0 };
+  const nothing = { use: { held: 0 }, covered: noDeviceSeconds, minBusy: 0, maxBusy: 0 };
   return { ...nothing, later: { ...noDeviceSeconds, unknown }, workedMs: isCounted ? undefined : 0 };
 }
 
@@ -87,23 +87,23 @@ export function withReport(
   // Clamps the increase, because a restarted worker counts from zero, and a Celery worker may count a task twice at the
   // moment it ends.
   const seconds = Math.min(possible, Math.max(0, workedMs - (account.workedMs ?? workedMs)) / 1_000);
-  const least = (seconds * busyDevicesOf(accelerator, sideBySide)) / sideBySide;
+  const lowerBound = (seconds * busyDevicesOf(accelerator, sideBySide)) / sideBySide;
   return {
-    ...{ use, workedMs, covered: addSeconds(account.covered, explained(account.later, least)), later: noDeviceSeconds },
-    leastBusy: account.leastBusy + least,
-    mostBusy: account.mostBusy + seconds * busyDevicesOf(accelerator, 1),
+    ...{ use, workedMs, covered: addSeconds(account.covered, explained(account.later, lowerBound)), later: noDeviceSeconds },
+    minBusy: account.minBusy + lowerBound,
+    maxBusy: account.maxBusy + seconds * busyDevicesOf(accelerator, 1),
   };
 }
 
 /** Attributes work that no sample has seen to the unobserved time, as far as it fits. */
-function explained({ busy, idle, unknown }: DeviceSeconds, leastBusy: number): DeviceSeconds {
-  const found = Math.min(unknown, Math.max(0, leastBusy - busy));
+function explained({ busy, idle, unknown }: DeviceSeconds, minBusy: number): DeviceSeconds {
+  const found = Math.min(unknown, Math.max(0, minBusy - busy));
   return { busy: busy + found, idle, unknown: unknown - found };
 }
 
-export function secondsOf({ covered, later, leastBusy, mostBusy }: DeviceAccount): DeviceSeconds {
+export function secondsOf({ covered, later, minBusy, maxBusy }: DeviceAccount): DeviceSeconds {
   const known = covered.busy + covered.idle;
-  const busy = Math.min(known, mostBusy, Math.max(leastBusy, covered.busy));
+  const busy = Math.min(known, maxBusy, Math.max(minBusy, covered.busy));
   return addSeconds({ busy, idle: known - busy, unknown: covered.unknown }, later);
 }
 

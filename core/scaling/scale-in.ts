@@ -114,9 +114,9 @@ function costsOf(pods: readonly LeavingPod[], going: ReadonlySet<LeavingPod>): R
   const costOf = ({ cost }: LeavingPod): number => Math.max(0, cost);
   const goes = pods.filter((pod) => pod.isReady && going.has(pod));
   const stays = pods.filter((pod) => pod.isReady && !going.has(pod));
-  const least = Math.min(...stays.map(costOf));
+  const lowest = Math.min(...stays.map(costOf));
   const highest = Math.max(...goes.map(({ cost }) => cost));
-  const tooDear = goes.filter(({ cost }) => cost >= least).map(({ uid }) => [uid, least - 1] as const);
+  const tooDear = goes.filter(({ cost }) => cost >= lowest).map(({ uid }) => [uid, lowest - 1] as const);
   const tooCheap = stays.filter((pod) => costOf(pod) <= highest).map(({ uid }) => [uid, highest + 1] as const);
   return new Map([...recalled, ...(tooCheap.length < tooDear.length ? tooCheap : tooDear)]);
 }

@@ -17,7 +17,7 @@ export interface WorkReport extends WorkDone {
 
 /** The size of the moving average, so that the mean follows the current tasks. */
 const REMEMBERED_TASKS = 50;
-const MOST_TASKS_PER_SLOT = 10_000;
+const MAX_TASKS_PER_SLOT = 10_000;
 
 /** Adds new work to the moving average. The more new work there is, the less the older work weighs. */
 export function addWork(known: WorkDone | undefined, more: WorkDone): WorkDone {
@@ -48,5 +48,5 @@ export function meanTaskMs(done: WorkDone | undefined): number | undefined {
  */
 export function tasksPerSlotWithin(targetWaitMs: number, taskMs: number | undefined): number {
   if (taskMs === undefined) return 1;
-  return Math.min(MOST_TASKS_PER_SLOT, 1 + Math.floor(targetWaitMs / Math.max(taskMs, 0.001)));
+  return Math.min(MAX_TASKS_PER_SLOT, 1 + Math.floor(targetWaitMs / Math.max(taskMs, 0.001)));
 }

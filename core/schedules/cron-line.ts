@@ -125,6 +125,6 @@ function valueOf(text: string, field: CronField): number | undefined {
   }
   const value = Number(text);
   // 7 is Sunday, too.
-  const most = field === cronFields.weekday ? 7 : field.most;
-  return value >= field.least && value <= most ? value : undefined;
+  const max = field === cronFields.weekday ? 7 : field.most;
+  return value >= field.least && value <= max ? value : undefined;
 }

@@ -21,7 +21,7 @@ import { timingText, utcText, zonedText } from './time-text.ts';
 import { timeBefore, timingOf, type Timetable } from './timetable.ts';
 
 /** A suspended or invalid schedule updates its count of skipped times at most once in this interval. */
-const countSkipsEveryMs = 60_000;
+const countSkipsIntervalMs = 60_000;
 
 /** Decides what a schedule does now. */
 export function decideSchedule(facts: ScheduleFacts): ScheduleDecision {
@@ -41,7 +41,7 @@ function decideTimes(facts: ScheduleFacts): ScheduleDecision {
   if (hasMore) return { status, wakeAtMs: nowMs };
   const { waiting: _, nextRun: __, ...resting } = status;
   if (off === undefined && timetable !== undefined) return decideRuns(status, facts, timetable);
-  const wakeAtMs = Math.max(timetable?.after(nowMs) ?? 0, nowMs + countSkipsEveryMs);
+  const wakeAtMs = Math.max(timetable?.after(nowMs) ?? 0, nowMs + countSkipsIntervalMs);
   return { status: resting, ...defined({ state: off }), wakeAtMs };
 }
 

@@ -13,7 +13,7 @@ import { runningOf } from './ended-runs.ts';
  * interval is normal, and is what `overlap` is for.
  */
 const timesUsual = 2;
-const leastStuckMs = 30_000;
+const minStuckMs = 30_000;
 
 /** Adds the schedule's health to a decision. */
 export function withHealth(decision: ScheduleDecision, facts: ScheduleFacts): ScheduleDecision {
@@ -64,15 +64,15 @@ function stuckAt({ metadata }: Workflow, skipped: number, { runs, schedule }: Sc
   );
   if (skipped === 0 && (tookMs.length === 0 || schedule.spec.overlap === 'Replace')) return Infinity;
   const beganMs = msOf(metadata.creationTimestamp);
-  const usualMs = tookMs.length > 0 ? Math.max(...tookMs) : longestPossibleMs(beganMs, schedule.status);
-  return beganMs + Math.max(leastStuckMs, usualMs * timesUsual);
+  const usualMs = tookMs.length > 0 ? Math.max(...tookMs) : maxPreviousDurationMs(beganMs, schedule.status);
+  return beganMs + Math.max(minStuckMs, usualMs * timesUsual);
 }
 
 /**
  * An upper bound for the duration of the previous run, for a schedule that retains no successful run. That run had
  * ended when this one began.
  */
-function longestPossibleMs(beganMs: number, { lastSuccess, lastOutcome }: CronWorkflowStatus = {}): number {
+function maxPreviousDurationMs(beganMs: number, { lastSuccess, lastOutcome }: CronWorkflowStatus = {}): number {
   return lastSuccess === undefined || lastOutcome === undefined ? 0 : beganMs - msOf(lastOutcome.time);
 }
 

@@ -88,10 +88,10 @@ function readRule(text: string, { days, clockChanges }: Timing, zone: TimeZone):
   return ok({ line, zone, isEither, isOnce: clockChanges === undefined ? line.isFixed : clockChanges === 'Once' });
 }
 
-const longestMonths = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
+const maxDaysInMonth = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
 function hasDate({ days, months }: CronExpression): boolean {
-  return months.some((month) => Math.min(...days) <= (longestMonths[month - 1] ?? 0));
+  return months.some((month) => Math.min(...days) <= (maxDaysInMonth[month - 1] ?? 0));
 }
 
 function readInterval({ every = '', offset = '0s' }: Timing, zone: TimeZone): Read<Timetable> {

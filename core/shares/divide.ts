@@ -73,14 +73,14 @@ export function spread(partitions: Partitions, demand: Demand): Partitions {
   const loads = loadsOf(partitions, demand);
   for (let next = partitions; ;) {
     const to = lightest(loads);
-    const least = loads.get(to) ?? 0;
+    const minLoad = loads.get(to) ?? 0;
     const [best] = units
       .map((unit) => ({ ...unit, from: destinationOf(next, unit.group[0] ?? '') ?? nobody }))
       .map((unit) => ({ ...unit, load: loads.get(unit.from) ?? 0 }))
-      .filter(({ weight, load }) => weight < load - least)
+      .filter(({ weight, load }) => weight < load - minLoad)
       .toSorted((one, other) => other.load - one.load);
     if (best === undefined) return next;
-    loads.set(best.from, best.load - best.weight).set(to, least + best.weight);
+    loads.set(best.from, best.load - best.weight).set(to, minLoad + best.weight);
     const owned = best.group.filter((namespace) => partitions.owners.has(namespace));
     next = withMoves(next, owned, to);
   }
@@ -114,6 +114,6 @@ function loadsOf(partitions: Partitions, demand: Demand): Map<string, number> {
 
 /** Prefers the newest operator on a tie, because a rollout replaces the oldest next. */
 function lightest(loads: ReadonlyMap<string, number>): string {
-  const least = Math.min(...loads.values());
-  return [...loads].findLast(([, load]) => load === least)?.[0] ?? nobody;
+  const minLoad = Math.min(...loads.values());
+  return [...loads].findLast(([, load]) => load === minLoad)?.[0] ?? nobody;
 }

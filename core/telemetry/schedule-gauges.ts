@@ -9,7 +9,7 @@ export function setScheduleGauges(schedules: readonly CronWorkflow[], nowMs: num
     for (const [state, some] of Map.groupBy(all, ({ status }) => status?.state ?? 'Pending'))
       set('arpeggio_schedules', { namespace, state }, some.length);
     const overdueMs = all.reduce(
-      (most, { status }) => Math.max(most, nowMs - (msOf(status?.nextRun ?? '') || nowMs)),
+      (max, { status }) => Math.max(max, nowMs - (msOf(status?.nextRun ?? '') || nowMs)),
       0,
     );
     set('arpeggio_schedule_overdue_seconds', { namespace }, overdueMs / 1_000);

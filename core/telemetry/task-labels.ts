@@ -6,12 +6,12 @@ const yieldsAfterMs = 3_600_000;
 
 /** Chooses the value of the label `task`, with least-recently-used eviction. */
 export class TaskLabels {
-  readonly #most: number;
+  readonly #maxNames: number;
   /** By namespace: when each name was last used, oldest first. */
   readonly #used = new Map<string, Map<string, number>>();
 
-  constructor(most = 100) {
-    this.#most = most;
+  constructor(maxNames = 100) {
+    this.#maxNames = maxNames;
   }
 
   /** Returns the label value for a task, and the evicted value, if any, whose series must be deleted. */
@@ -19,7 +19,7 @@ export class TaskLabels {
     if (task === otherTasks) return { task };
     const used = this.#used.get(namespace) ?? new Map<string, number>();
     this.#used.set(namespace, used);
-    if (used.delete(task) || used.size < this.#most) {
+    if (used.delete(task) || used.size < this.#maxNames) {
       used.set(task, nowMs);
       return { task };
     }

@@ -56,7 +56,7 @@ const traceAnnotations = {
 export type TraceHeaders = { readonly [Name in keyof typeof traceAnnotations]?: string | undefined };
 
 /** W3C does not require more baggage than this to be propagated, and a `tracestate` is shorter. */
-const mostHeaderCharacters = 8_192;
+const maxHeaderLength = 8_192;
 
 /**
  * Returns those of the three headers that are valid and can be propagated. `valueOf` gets the name of a header and the
@@ -65,7 +65,7 @@ const mostHeaderCharacters = 8_192;
 export function traceHeadersOf(valueOf: (header: string, annotation: string) => unknown): TraceHeaders {
   const found = Object.entries(traceAnnotations).flatMap(([header, annotation]) => {
     const text = valueOf(header, annotation);
-    const isValid = typeof text === 'string' && text.length <= mostHeaderCharacters && /^[\t -~]+$/.test(text);
+    const isValid = typeof text === 'string' && text.length <= maxHeaderLength && /^[\t -~]+$/.test(text);
     return isValid ? [[header, text] as const] : [];
   });
   const headers: TraceHeaders = Object.fromEntries(found);

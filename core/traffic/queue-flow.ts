@@ -39,11 +39,11 @@ export interface QueueFlow {
 const SETTLED_AFTER = 3;
 /** Workers report the tasks that they took within this time. */
 const LATE_REPORT_MS = 5_000;
-const POINT_EVERY_MS = 1_000;
+const POINT_INTERVAL_MS = 1_000;
 const RATE_OVER_MS = 60_000;
 /** Rates over a shorter time would only be noise. */
 const SHORTEST_RATE_MS = 10_000;
-const MOST_POINTS = 200;
+const MAX_POINTS = 200;
 
 /** Adds a reading. Starts over if there is no earlier one, or if the counter was reset. */
 export function recordFlowReading(before: QueueFlow | undefined, reading: FlowReading): QueueFlow {
@@ -149,13 +149,13 @@ function withPoint(points: readonly Point[], point: Point): readonly Point[] {
   const [before, last] = points.slice(-2);
   if (before === undefined || last === undefined) return [...points, point];
   const isStill = [before, last].every(({ came, left }) => came === point.came && left === point.left);
-  if (isStill || last.atMs - before.atMs < POINT_EVERY_MS) return [...points.slice(0, -1), point];
+  if (isStill || last.atMs - before.atMs < POINT_INTERVAL_MS) return [...points.slice(0, -1), point];
   const old = point.atMs - RATE_OVER_MS;
   // Older points are needed only for tasks that still wait, and for the beginning of the last minute.
   const needed = points.filter(
     ({ came, atMs }, at) => came > point.left || atMs >= old || (points[at + 1]?.atMs ?? old) >= old,
   );
-  if (needed.length >= MOST_POINTS) needed.splice(densest(needed), 1);
+  if (needed.length >= MAX_POINTS) needed.splice(densest(needed), 1);
   return [...needed, point];
 }
 

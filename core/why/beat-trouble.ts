@@ -5,14 +5,14 @@ import { pluginCommand, shellWord } from './commands.ts';
 import { rootIn, troubleOf } from './root.ts';
 import { conditionOf, counted, type PoolSeen, type Trouble } from './why.ts';
 
-const mostEntries = 10;
+const maxEntries = 10;
 
 /** The number of consecutive failures from which an entry is reported. A single failure may be bad luck. */
 const failingFrom = 2;
 
 /** Returns the entries that could not be sent or whose task keeps failing, up to the number that is reported. */
 export function failedEntries(beat: BeatStatus | undefined): readonly BeatEntry[] {
-  return beat?.entries.filter((entry) => entry.error !== undefined || keepsFailing(entry)).slice(0, mostEntries) ?? [];
+  return beat?.entries.filter((entry) => entry.error !== undefined || keepsFailing(entry)).slice(0, maxEntries) ?? [];
 }
 
 function keepsFailing({ failing }: BeatEntry): boolean {

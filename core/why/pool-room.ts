@@ -49,24 +49,24 @@ export function fullPool(pool: PoolSeen, around: Surroundings): Cause | undefine
   if (wantsMorePods(pool)) return tooSmall(pool);
   const { slots, replicas = 0 } = pool.status ?? {};
   if (slots === undefined || slots.busy === 0) return undefined;
-  return replicas < mostPods(pool) || letsTasksWait(pool) ? patientPool(pool) : tooSmall(pool);
+  return replicas < maxPodsOf(pool) || letsTasksWait(pool) ? patientPool(pool) : tooSmall(pool);
 }
 
-function mostPods({ spec }: PoolSeen): number {
+function maxPodsOf({ spec }: PoolSeen): number {
   return spec.autoscaling?.maxReplicas ?? spec.replicas ?? 1;
 }
 
 function tooSmall(pool: PoolSeen): Cause {
   const { metadata, spec } = pool;
-  const most = mostPods(pool);
+  const maxPods = maxPodsOf(pool);
   return {
     cause: 'PoolTooSmall',
     pool: metadata.name,
-    sentence: `WorkerPool ${metadata.name} is too small: it may have ${counted(most, 'pod')}, and the work needs more`,
+    sentence: `WorkerPool ${metadata.name} is too small: it may have ${counted(maxPods, 'pod')}, and the work needs more`,
     command:
       spec.autoscaling === undefined
-        ? scaleCommand(metadata, most * 2)
-        : patchCommand('workerpools', metadata, { autoscaling: { maxReplicas: most * 2 } }),
+        ? scaleCommand(metadata, maxPods * 2)
+        : patchCommand('workerpools', metadata, { autoscaling: { maxReplicas: maxPods * 2 } }),
   };
 }
 

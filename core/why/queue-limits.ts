@@ -6,13 +6,13 @@ import { isIdleByChoice } from './pool-room.ts';
 import { counted, type Cause, type PoolSeen, type QueueSeen } from './why.ts';
 
 /** The largest `maxInFlight` that a TaskQueue may have. */
-const mostInFlight = 10_000;
+const maxInFlightCeiling = 10_000;
 
 /** Returns the cause if the queue has reached `maxInFlight`. */
 export function inFlightLimit({ metadata, spec: { maxInFlight }, status }: QueueSeen): Cause | undefined {
   const inFlight = status?.inFlight ?? 0;
   if (maxInFlight === undefined || inFlight < maxInFlight) return undefined;
-  const more = Math.min(mostInFlight, maxInFlight * 2);
+  const more = Math.min(maxInFlightCeiling, maxInFlight * 2);
   const command = patchCommand('taskqueues', metadata, { maxInFlight: more > inFlight ? more : null });
   return { cause: 'MaxInFlight', sentence: inFlightText(metadata.name, maxInFlight), command };
 }
@@ -25,7 +25,7 @@ export function etaPermitsCause({ metadata, spec: { maxInFlight, etaWaitsIn } }:
   if (maxInFlight === undefined || etaWaitsIn !== 'Worker') return undefined;
   const early = 'with etaWaitsIn: Worker, tasks that wait for a countdown or a retry count as well';
   // Workers keep the messages that they already have, so the limit must be raised as well.
-  const spec = { etaWaitsIn: 'Redis', maxInFlight: Math.min(mostInFlight, maxInFlight * 2) };
+  const spec = { etaWaitsIn: 'Redis', maxInFlight: Math.min(maxInFlightCeiling, maxInFlight * 2) };
   return {
     cause: 'MaxInFlight',
     sentence: `${inFlightText(metadata.name, maxInFlight)}, and ${early}`,
@@ -48,9 +48,9 @@ const seenWithinMs = 30_000;
 export function rateLimit(queue: QueueSeen, pools: readonly PoolSeen[], hasFreeSlot: boolean): Cause | undefined {
   const { metadata, spec, status: { rateOut = '' } = {} } = queue;
   if (spec.rateLimit === undefined) return undefined;
-  const everyMs = parseRateLimitMs(spec.rateLimit) ?? 0;
-  if (rateOut === '0/m' && everyMs <= seenWithinMs) return undefined;
-  if (!isAtRate(rateOut, everyMs) && !hasFreeSlot && !pools.some(isIdleByChoice)) return undefined;
+  const intervalMs = parseRateLimitMs(spec.rateLimit) ?? 0;
+  if (rateOut === '0/m' && intervalMs <= seenWithinMs) return undefined;
+  if (!isAtRate(rateOut, intervalMs) && !hasFreeSlot && !pools.some(isIdleByChoice)) return undefined;
   return {
     cause: 'RateLimit',
     sentence: `rateLimit of TaskQueue ${metadata.name} lets ${spec.rateLimit} begin; lift it only if the tasks may run faster`,
@@ -58,7 +58,7 @@ export function rateLimit(queue: QueueSeen, pools: readonly PoolSeen[], hasFreeS
   };
 }
 
-function isAtRate(rateOut: string, everyMs: number): boolean {
-  const outEveryMs = parseRateLimitMs(rateOut) ?? 0;
-  return outEveryMs > 0 && outEveryMs * nearRate <= everyMs;
+function isAtRate(rateOut: string, intervalMs: number): boolean {
+  const measuredIntervalMs = parseRateLimitMs(rateOut) ?? 0;
+  return measuredIntervalMs > 0 && measuredIntervalMs * nearRate <= intervalMs;
 }

@@ -14,12 +14,12 @@ export interface QueueCause extends Cause {
 const lead = '; waiting for a worker: ';
 const beforeCommand = '. Try: ';
 
-const mostCauses = 5;
+const maxCauses = 5;
 
 /** Builds the suffix of the message of the condition Succeeded. The command is that of the first cause. */
 export function causeText(cause: Cause): string {
   const all = partsOf(cause).map(({ sentence }) => cutText(sentence, 1_000));
-  const shown = [...all.slice(0, mostCauses), ...(all.length > mostCauses ? [`${all.length - mostCauses} more`] : [])];
+  const shown = [...all.slice(0, maxCauses), ...(all.length > maxCauses ? [`${all.length - maxCauses} more`] : [])];
   return `${lead}${shown.join('; also: ')}${cause.command === undefined ? '' : beforeCommand + cause.command}`;
 }
 

@@ -103,11 +103,11 @@ function limitOfMap(all: readonly Whereabouts[]): Wait | undefined {
 }
 
 function ownLimit({ workflow: { spec }, status }: RunningWorkflow, all: readonly Whereabouts[]): Wait | undefined {
-  const most = (spec as { readonly maxParallel?: number } | undefined)?.maxParallel;
+  const limit = (spec as { readonly maxParallel?: number } | undefined)?.maxParallel;
   const { running = 0, held = 0 } = status;
   const limited = all.find(({ row }) => row.state === 'Held') ?? all.find(({ runs }) => runs);
-  if (most === undefined || held === 0 || running < most || limited === undefined) return undefined;
-  const sentence = `spec.maxParallel lets ${counted(most, 'task')} run at once`;
+  if (limit === undefined || held === 0 || running < limit || limited === undefined) return undefined;
+  const sentence = `spec.maxParallel lets ${counted(limit, 'task')} run at once`;
   return { ...limited, cause: { cause: 'MaxParallel', sentence } };
 }
 

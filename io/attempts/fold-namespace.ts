@@ -26,7 +26,7 @@ export interface NamespaceAggregationContext {
 }
 
 const rings: readonly RingName[] = ['succeeded', 'others', 'tracebacks'];
-const dropOldEveryMs = 3_600_000;
+const pruneIntervalMs = 3_600_000;
 
 type ByName = ReadonlyMap<string, readonly EndedAttempt[]>;
 
@@ -66,7 +66,7 @@ async function addEnded(aggregation: Aggregation): Promise<ByName> {
   if (ended.length + late.length === 0) return new Map();
   const seenAtMs = await kept.names();
   // Pruning comes first, so that the later writes of this pass override it.
-  if (Math.max(...seenAtMs.values()) < stepStart(nowMs, dropOldEveryMs)) await dropOld(aggregation);
+  if (Math.max(...seenAtMs.values()) < stepStart(nowMs, pruneIntervalMs)) await dropOld(aggregation);
   const { byName, dropped } = nameAttempts(ended, seenAtMs, nowMs);
   for (const name of dropped) {
     writes.push(['ZREM', kept.keyOf('names'), name]);

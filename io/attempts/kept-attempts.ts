@@ -35,7 +35,7 @@ interface Hashes {
 const neededField = { workers: 'running', profiles: 'releases', failures: 'length' } as const;
 
 /** How many ring buffer entries, and how many hash fields, one command fetches. */
-const [entriesAtOnce, fieldsAtOnce] = [100, 50];
+const [entryPageSize, fieldBatchSize] = [100, 50];
 
 /** The aggregated attempts of one namespace. Its methods throw `BrokerUnavailable`. */
 export class KeptAttempts {
@@ -84,18 +84,18 @@ export class KeptAttempts {
 
   /** Yields the entries of a ring buffer between two times, newest first. */
   async *entries(ring: RingName, fromMs: number, untilMs: number): AsyncGenerator<RingEntry> {
-    const [key, least] = [this.keyOf(ring), Math.max(0, fromMs)];
+    const [key, minScore] = [this.keyOf(ring), Math.max(0, fromMs)];
     // Entries are added and removed while we read, so pages are addressed by time. `passed` entries with that time were
     // already read.
-    for (let [most, passed] = [Math.min(untilMs, Number.MAX_SAFE_INTEGER), 0]; ;) {
+    for (let [maxScore, passed] = [Math.min(untilMs, Number.MAX_SAFE_INTEGER), 0]; ;) {
       const page = pairsOf(
-        await answered(this.#client.zrevrangebyscore(key, most, least, 'WITHSCORES', 'LIMIT', passed, entriesAtOnce)),
+        await answered(this.#client.zrevrangebyscore(key, maxScore, minScore, 'WITHSCORES', 'LIMIT', passed, entryPageSize)),
       );
       yield* page;
-      const lastMs = page[entriesAtOnce - 1]?.atMs;
+      const lastMs = page[entryPageSize - 1]?.atMs;
       if (lastMs === undefined) return;
-      passed = (lastMs === most ? passed : 0) + page.filter(({ atMs }) => atMs === lastMs).length;
-      most = lastMs;
+      passed = (lastMs === maxScore ? passed : 0) + page.filter(({ atMs }) => atMs === lastMs).length;
+      maxScore = lastMs;
     }
   }
 
@@ -107,7 +107,7 @@ export class KeptAttempts {
   async #readHash<Value>(key: string, needed: string, wanted?: readonly string[]): Promise<Map<string, Value>> {
     const fields = wanted ?? (await answered(this.#client.hkeys(key)));
     const values = new Map<string, Value>();
-    for (const part of chunksOf(fields, fieldsAtOnce)) {
+    for (const part of chunksOf(fields, fieldBatchSize)) {
       for (const [index, text] of (await answered(this.#client.hmget(key, ...part))).entries()) {
         const value = text === null ? null : jsonIn(text);
         if (typeof value === 'object' && value !== null && needed in value)

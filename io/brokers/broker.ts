@@ -169,7 +169,7 @@ export interface Consumer {
    * Suspects, which may have killed a worker, come before all other messages. The worker claims one only if it runs few
    * enough other tasks. Otherwise the suspect waits until this worker is less busy, or another worker claims it.
    */
-  claim(most: number, atWork?: number): Promise<readonly Delivery[]>;
+  claim(maxMessages: number, atWork?: number): Promise<readonly Delivery[]>;
   /** Whether the latest claim returned nothing because this pod is cordoned and will be removed soon. */
   readonly isResting: boolean;
   /**

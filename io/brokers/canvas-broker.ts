@@ -61,7 +61,7 @@ export interface CanvasBroker {
    * Returns up to `maxMessages` messages, and at most `MOST_CANVASES`: by priority, then oldest first. Empty for an
    * empty queue.
    */
-  oldest(queue: string, most: number): Promise<readonly WaitingMessage[]>;
+  oldest(queue: string, maxMessages: number): Promise<readonly WaitingMessage[]>;
   /**
    * Returns the next page of waiting messages that no call has returned yet. It must not run concurrently with `oldest`
    * for the same queue.
@@ -88,4 +88,4 @@ export interface CanvasBroker {
 }
 
 /** Maximum number of canvas messages that one call reads. */
-export const MOST_CANVASES = 64;
+export const CANVAS_BATCH_SIZE = 64;

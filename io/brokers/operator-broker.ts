@@ -57,7 +57,7 @@ export interface BrokerTraits {
   /** Whether the highest number is the most urgent priority of a Celery client. Otherwise that is 0. */
   readonly servesHighestFirst: boolean;
   /** Maximum size, as JSON, of the headers that a Celery client may give to one task of a canvas. */
-  readonly mostHeaderBytes: number;
+  readonly maxHeaderBytes: number;
 }
 
 /**

@@ -46,7 +46,7 @@ export interface WaitingMessages {
   search(order: SearchOrder, from?: SearchPosition): WaitingSearch;
   countScheduled(): Promise<number>;
   /** Returns the scheduled messages that are due first. */
-  readScheduled(most: number): Promise<readonly ListEntry[]>;
+  readScheduled(maxEntries: number): Promise<readonly ListEntry[]>;
   /** Drops all waiting and scheduled messages. Claimed messages and dead letters stay. */
   purge(): Promise<void>;
 }

@@ -4,7 +4,7 @@ import { BrokerUnavailable } from './broker.ts';
 import type { AsksWorkers } from './worker-replies.ts';
 
 /** Each query waits two seconds for its replies. */
-const mostQuestions = 15;
+const maxQueries = 15;
 
 /**
  * Calls `revoked` with the ids, each id once. A busy worker may be the only one that knows of a revoke, so the query is
@@ -16,7 +16,7 @@ export async function revokedBefore(
   signal: AbortSignal,
 ): Promise<void> {
   const reported = new Set<string>();
-  for (let asked = 0; asked < mostQuestions; asked += 1) {
+  for (let asked = 0; asked < maxQueries; asked += 1) {
     const { heard, replies } = await questions.ask([{ method: 'revoked', arguments: {} }]);
     if (signal.aborted) return;
     const answers = replies.flat();
@@ -27,6 +27,6 @@ export async function revokedBefore(
     if (answers.length >= heard) return;
   }
   throw new BrokerUnavailable(
-    `the workers were asked ${mostQuestions} times what was revoked, and never all answered in time`,
+    `the workers were asked ${maxQueries} times what was revoked, and never all answered in time`,
   );
 }

@@ -6,7 +6,7 @@ import { unxz } from './unxz.ts';
 /**
  * Limits the size of the output: a small message or result may decompress into more than the process has memory for.
  */
-const MOST_BYTES = 64 * 1024 * 1024;
+const MAX_OUTPUT_BYTES = 64 * 1024 * 1024;
 
 type Decompress = (bytes: Buffer, options: { readonly maxOutputLength: number }) => Buffer;
 
@@ -21,11 +21,11 @@ const decompressors: ReadonlyMap<string, Decompress> = new Map<string, Decompres
 ]);
 
 /** Decompresses text that kombu compressed as this type. Returns undefined when that is not possible within `mostBytes`. */
-export function decompressedText(type: string, bytes: Buffer, mostBytes = MOST_BYTES): string | undefined {
+export function decompressedText(type: string, bytes: Buffer, maxBytes = MAX_OUTPUT_BYTES): string | undefined {
   const decompress = decompressors.get(type);
   if (decompress === undefined) return undefined;
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(decompress(bytes, { maxOutputLength: mostBytes }));
+    return new TextDecoder('utf-8', { fatal: true }).decode(decompress(bytes, { maxOutputLength: maxBytes }));
   } catch {
     return undefined;
   }

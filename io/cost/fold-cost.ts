@@ -33,8 +33,8 @@ export interface AggregatedCost {
 
 const unknownPod = { pool: '', slots: 0, gpus: 0, gpusPerTask: 0 };
 /** Lua can pass only a few thousand arguments to a command. An even number keeps pairs together. */
-const wordsAtOnce = 1_000;
-const leastRuns = 1_000;
+const maxArgsPerCommand = 1_000;
+const minRetainedRuns = 1_000;
 
 /** Charges the work of one pass, given by pod name. Appends to `writes`, and writes nothing itself. */
 export async function aggregateCost(
@@ -87,10 +87,10 @@ async function addToRuns(around: CostSurroundings, pass: PassState): Promise<Map
   const runs = new Map<string, RunCost>();
   if (charges.runs.size === 0) return runs;
   // Twice as many as the history keeps, because it lacks the runs that were deleted before they ended.
-  const most = Math.max(leastRuns, 2 * history.maxRuns);
+  const maxRetained = Math.max(minRetainedRuns, 2 * history.maxRuns);
   // The age of a past run counts from its end, which may come well after its last charge.
   const oldestMs = nowMs - 2 * maxAgeMs;
-  const [before, surplus] = await Promise.all([kept.runs([...charges.runs.keys()]), kept.surplusRuns(most, oldestMs)]);
+  const [before, surplus] = await Promise.all([kept.runs([...charges.runs.keys()]), kept.surplusRuns(maxRetained, oldestMs)]);
   const [texts, times, dropped] = [[] as string[], [] as string[], [] as string[]];
   const score = String(nowMs);
   for (const [run, steps] of charges.runs) {
@@ -124,7 +124,7 @@ async function addToPools({ kept }: CostSurroundings, { charges, nowMs, writes }
 
 function inParts(command: string, key: string, words: readonly ScriptArgument[]): readonly Write[] {
   const parts: Write[] = [];
-  for (let at = 0; at < words.length; at += wordsAtOnce)
-    parts.push([command, key, ...words.slice(at, at + wordsAtOnce)]);
+  for (let at = 0; at < words.length; at += maxArgsPerCommand)
+    parts.push([command, key, ...words.slice(at, at + maxArgsPerCommand)]);
   return parts;
 }

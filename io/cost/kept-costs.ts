@@ -15,7 +15,7 @@ interface CostStoreLocation {
 }
 
 /** How many hash fields one command fetches. */
-const fieldsAtOnce = 500;
+const fieldBatchSize = 500;
 
 /** The costs of one namespace. Its methods throw `BrokerUnavailable`. */
 export class KeptCosts {
@@ -48,8 +48,8 @@ export class KeptCosts {
   }
 
   /** The costs of the most recently charged runs. */
-  async latestRuns(most: number): Promise<Map<string, RunCost>> {
-    return this.runs(await answered(this.#client.zrange(this.keyOf('order'), String(-most), '-1')));
+  async latestRuns(limit: number): Promise<Map<string, RunCost>> {
+    return this.runs(await answered(this.#client.zrange(this.keyOf('order'), String(-limit), '-1')));
   }
 
   /** Reads one day's usage of the given pools, or of all. */
@@ -61,10 +61,10 @@ export class KeptCosts {
    * The runs beyond the `most` that were charged last, if they are a tenth more, so that they go in bulk. Otherwise those
    * that were last charged before `oldestMs`.
    */
-  async surplusRuns(most: number, oldestMs: number): Promise<readonly string[]> {
+  async surplusRuns(limit: number, oldestMs: number): Promise<readonly string[]> {
     const key = this.keyOf('order');
-    const surplus = (await answered(this.#client.zcard(key))) - most;
-    if (surplus > most / 10) return answered(this.#client.zrange(key, '0', String(surplus - 1)));
+    const surplus = (await answered(this.#client.zcard(key))) - limit;
+    if (surplus > limit / 10) return answered(this.#client.zrange(key, '0', String(surplus - 1)));
     return oldestMs > 0 ? answered(this.#client.zrangebyscore(key, 0, oldestMs)) : [];
   }
 
@@ -75,8 +75,8 @@ export class KeptCosts {
   ): Promise<Map<string, Value>> {
     const fields = wanted ?? (await answered(this.#client.hkeys(key)));
     const values = new Map<string, Value>();
-    for (let from = 0; from < fields.length; from += fieldsAtOnce) {
-      const texts = await answered(this.#client.hmget(key, ...fields.slice(from, from + fieldsAtOnce)));
+    for (let from = 0; from < fields.length; from += fieldBatchSize) {
+      const texts = await answered(this.#client.hmget(key, ...fields.slice(from, from + fieldBatchSize)));
       texts.forEach((text, at) => {
         const value = text === null ? undefined : decode(text);
         if (value !== undefined) values.set(fields[from + at] ?? '', value);

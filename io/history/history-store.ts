@@ -17,7 +17,7 @@ export interface HistoryStore {
    * Returns up to `most` runs that follow `last` in the order of `latestFirst`. Empty if there are no more. `workflow`
    * filters by Workflow name, but is only a hint: a store that cannot search returns other runs as well.
    */
-  pageAfter(last: PastRunKey | undefined, most: number, workflow?: string): Promise<readonly StoredSummary[]>;
+  pageAfter(last: PastRunKey | undefined, limit: number, workflow?: string): Promise<readonly StoredSummary[]>;
   /** Returns empty lists if the run is not stored. */
   details(uid: string): Promise<PastDetails>;
 }

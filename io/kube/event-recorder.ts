@@ -32,7 +32,7 @@ interface Series {
 /** Within this time, a repeated event only increases the count of the first one. */
 const seriesMs = 10 * 60_000;
 /** The shortest time between two updates of a count. */
-const countEveryMs = 30_000;
+const countUpdateIntervalMs = 30_000;
 /** The token bucket of each object holds this many events, and refills at one a minute. */
 const burst = 20;
 const maxSeries = 1_000;
@@ -75,7 +75,7 @@ export class EventRecorder {
     const series = this.#series.get(key);
     if (series !== undefined && nowMs - series.sentAtMs < seriesMs) {
       series.count += 1;
-      if (nowMs - series.sentAtMs >= countEveryMs) this.#writeCount(event, series, nowMs);
+      if (nowMs - series.sentAtMs >= countUpdateIntervalMs) this.#writeCount(event, series, nowMs);
       return;
     }
     if (this.#isBusy(namespaceOf(event)) || !this.#spend(event.regarding.metadata.uid ?? '', nowMs)) return;

@@ -16,7 +16,7 @@ export const partitionsAnnotation = 'arpeggio.dev/shares';
 const renewalPrefix = 'renewed.arpeggio.dev/';
 
 /** Maximum number of immediate attempts to join or leave, while others keep writing first. */
-const MOST_TRIES = 10;
+const MAX_ATTEMPTS = 10;
 
 export interface SharedLeaseOptions extends Omit<LeaseOptions, 'identity'> {
   readonly pod: string;
@@ -72,7 +72,7 @@ export class SharedLease {
 
   /** Joins the holders. False while an operator that does not share holds the Lease. Throws `KubeError`. */
   async tryAcquire(): Promise<boolean> {
-    for (let tries = 0; tries < MOST_TRIES; tries += 1) {
+    for (let tries = 0; tries < MAX_ATTEMPTS; tries += 1) {
       await this.refresh();
       const { partitions: shares, gone } = this;
       if (shares.operators.length === 0 && this.#silences.size > gone.length) return false;
@@ -96,7 +96,7 @@ export class SharedLease {
 
   /** Leaves the holders, and gives our namespaces to them. The last one frees the Lease. */
   async release(): Promise<void> {
-    for (let tries = 0; tries < MOST_TRIES && this.partitions.operators.includes(this.identity); tries += 1) {
+    for (let tries = 0; tries < MAX_ATTEMPTS && this.partitions.operators.includes(this.identity); tries += 1) {
       if (await this.change(withoutOperators(this.partitions, [this.identity], this.#options.demand()))) return;
       await this.refresh();
     }

@@ -51,27 +51,27 @@ export class KeptLogs {
   }
 
   /** Returns up to `most` of the latest logs of the tasks with these ids, or of all tasks. */
-  async read(ranges: readonly IdRange[] | undefined, most: number): Promise<readonly KeptLog[]> {
+  async read(ranges: readonly IdRange[] | undefined, limit: number): Promise<readonly KeptLog[]> {
     const [texts = '', , , ages = ''] = this.#keys;
     const entries = await (ranges
-      ? this.#entriesIn(ranges, most)
-      : answered(this.#client.zrevrange(ages, 0, most - 1)));
+      ? this.#entriesIn(ranges, limit)
+      : answered(this.#client.zrevrange(ages, 0, limit - 1)));
     if (entries.length === 0) return [];
     return (await answered(this.#client.hmget(texts, ...entries))).flatMap((text) => decodeKeptLog(text) ?? []);
   }
 
-  async #entriesIn(ranges: readonly IdRange[], most: number): Promise<readonly string[]> {
+  async #entriesIn(ranges: readonly IdRange[], limit: number): Promise<readonly string[]> {
     const [, index = ''] = this.#keys;
     const plain = (id: string): string => id.replaceAll('\n', ' ');
     const found = await Promise.all(
       ranges.map(([first, last]) =>
-        answered(this.#client.zrevrangebylex(index, `(i${plain(last)}\v`, `[i${plain(first)}\n`, 'LIMIT', 0, most)),
+        answered(this.#client.zrevrangebylex(index, `(i${plain(last)}\v`, `[i${plain(first)}\n`, 'LIMIT', 0, limit)),
       ),
     );
     return [...new Set(found.flat())]
       .map((member) => member.slice(1).split('\n'))
       .sort(([, one], [, other]) => Number(other) - Number(one))
-      .slice(0, most)
+      .slice(0, limit)
       .map((parts) => parts.toReversed().join('\n'));
   }
 }

@@ -84,10 +84,10 @@ export interface CanvasRunRetention {
 }
 
 /** Maximum number of runs that one call deletes, so that Redis is not blocked. */
-export const droppedAtOnce = 500;
+export const trimBatchSize = 500;
 
 /** Maximum number of ended runs that one poll reports as waiting for their promised Workflow. */
-export const owedAtOnce = 50;
+export const promisedBatchSize = 50;
 
 export interface CanvasRunPoll {
   readonly revision: string;

@@ -5,7 +5,7 @@ import { runInNewContext } from 'node:vm';
 /** By then the first pass over all objects is done. */
 const AFTER_MS = 5_000;
 /** Collecting a larger heap would pause the process for too long. Such a program is busy, so V8 collects it anyway. */
-const MOST_HEAP_BYTES = 64 * 1024 * 1024;
+const MAX_HEAP_BYTES = 64 * 1024 * 1024;
 
 /**
  * Releases the memory that was needed only for startup. V8 does that after a full collection, and an idle program
@@ -19,7 +19,7 @@ let collect: ((options: object) => void) | undefined;
 
 /** Collects all garbage now and gives its memory back, unless the heap is large. */
 export function shedGarbage(): void {
-  if (getHeapStatistics().used_heap_size > MOST_HEAP_BYTES) return;
+  if (getHeapStatistics().used_heap_size > MAX_HEAP_BYTES) return;
   if (collect === undefined) setFlagsFromString('--expose-gc');
   collect ??= runInNewContext('gc') as (options: object) => void;
   collect({ type: 'major', execution: 'sync', flavor: 'last-resort' });

@@ -11,7 +11,7 @@ export class ReplyTooLong extends Error {
  * Closes a client's connection when one reply or pub/sub message exceeds `mostBytes`. The parser would otherwise buffer
  * any amount of data until the reply is complete.
  */
-export function boundReplies(client: Redis, mostBytes: number): void {
+export function boundReplies(client: Redis, maxBytes: number): void {
   let bytes = 0;
   let asked: unknown;
   const begin = (): void => {
@@ -30,8 +30,8 @@ export function boundReplies(client: Redis, mostBytes: number): void {
     stream.on('data', (part: Buffer) => {
       if (client.commandQueue.peekFront() !== asked) begin();
       bytes += part.length;
-      if (bytes <= mostBytes) return;
-      stream.destroy(new ReplyTooLong(`answers one question with more than ${mostBytes} bytes`));
+      if (bytes <= maxBytes) return;
+      stream.destroy(new ReplyTooLong(`answers one question with more than ${maxBytes} bytes`));
     });
   });
 }

@@ -15,7 +15,7 @@ export interface ConnectRedisOptions {
   /** A command rejects after this time without a reply. */
   readonly commandTimeoutMs: number;
   /** A larger reply closes the connection. Default: no limit. */
-  readonly mostReplyBytes?: number;
+  readonly maxReplyBytes?: number;
   /** How to check the addresses to which a guarded host name resolves. */
   readonly guard?: Guard;
 }
@@ -29,7 +29,7 @@ const connectTimeoutMs = 5_000;
  */
 export async function connectRedis(options: ConnectRedisOptions): Promise<Redis> {
   const redis = new Redis(settingsOf(options));
-  if (options.mostReplyBytes !== undefined) boundReplies(redis, options.mostReplyBytes);
+  if (options.maxReplyBytes !== undefined) boundReplies(redis, options.maxReplyBytes);
   let cause: unknown;
   // Without a listener, an error of the connection would end the process. Commands report it as well.
   redis.on('error', (error: unknown) => {

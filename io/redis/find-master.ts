@@ -11,7 +11,7 @@ import { serverSettings } from './server-settings.ts';
 const ANSWER_WITHIN_MS = 2_000;
 /** After the first reply, how long to wait for the other Sentinels. */
 const OTHERS_WITHIN_MS = 200;
-const MOST_REPLY_BYTES = 1024 * 1024;
+const MAX_REPLY_BYTES = 1024 * 1024;
 
 export interface MasterAddress {
   readonly host: string;
@@ -90,7 +90,7 @@ async function askSentinel(host: SentinelHost, sentinels: Sentinels, { ca, guard
     protocol: 2,
     retryStrategy: () => null,
   });
-  boundReplies(client, MOST_REPLY_BYTES);
+  boundReplies(client, MAX_REPLY_BYTES);
   let cause: unknown;
   client.on('error', (error: unknown) => {
     cause ??= error;

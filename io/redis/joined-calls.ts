@@ -2,8 +2,8 @@
 // costs more than everything else in a small call.
 
 /** A script blocks all other clients of Redis, so one call is kept short. */
-const mostItems = 500;
-const mostCharacters = 1024 * 1024;
+const maxBatchItems = 500;
+const maxCharacters = 1024 * 1024;
 
 interface Batch<Answer, Item> {
   readonly items: Item[];
@@ -27,7 +27,7 @@ export class JoinedCalls<Answer, Item extends string | readonly string[] = strin
   /** Adds an item. Returns the reply for the whole batch, and the item's index in it. */
   add(item: Item): { readonly answer: Promise<Answer>; readonly at: number } {
     const length = typeof item === 'string' ? item.length : item.reduce((sum, text) => sum + text.length, 0);
-    if (this.#open?.items.length === mostItems || (this.#open?.characters ?? 0) + length > mostCharacters) this.flush();
+    if (this.#open?.items.length === maxBatchItems || (this.#open?.characters ?? 0) + length > maxCharacters) this.flush();
     if (this.#open === undefined) process.nextTick(this.flush);
     const batch = (this.#open ??= { items: [], characters: 0, answer: Promise.withResolvers() });
     batch.characters += length;

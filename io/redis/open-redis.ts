@@ -7,7 +7,7 @@ import { demoted, settingsFor } from './address-settings.ts';
 import { boundReplies } from './bound-replies.ts';
 import { serverSettings } from './server-settings.ts';
 
-const LONGEST_RETRY_DELAY_MS = 1_000;
+const MAX_RETRY_DELAY_MS = 1_000;
 const CONNECT_TIMEOUT_MS = 5_000;
 /** A server that does not reply to a pending command for this long counts as dead. */
 const ANSWER_WITHIN_MS = 15_000;
@@ -19,7 +19,7 @@ export interface RedisClientOptions {
   /** The name in `CLIENT LIST`, so that administrators see who is connected. */
   readonly name: string;
   /** A larger reply or message closes the connection. Default: no limit. */
-  readonly mostReplyBytes?: number;
+  readonly maxReplyBytes?: number;
   /** Called for every failed attempt to connect and every lost connection. The message contains no password. */
   readonly onError?: (message: string) => void;
   /**
@@ -36,7 +36,7 @@ export interface RedisClientOptions {
  * below 15 s. The client disconnects from a server that has become a replica, because its address may lead to the new
  * master by now.
  */
-export function openRedis({ address, ca, name, mostReplyBytes, onError, readAgain }: RedisClientOptions): Redis {
+export function openRedis({ address, ca, name, maxReplyBytes, onError, readAgain }: RedisClientOptions): Redis {
   let current = { address, ca };
   const client = new Redis({
     ...settingsFor(address, ca, undefined, () => current),
@@ -49,9 +49,9 @@ export function openRedis({ address, ca, name, mostReplyBytes, onError, readAgai
     maxRetriesPerRequest: 0,
     autoResubscribe: false,
     autoResendUnfulfilledCommands: false,
-    retryStrategy: (attempt) => Math.min(LONGEST_RETRY_DELAY_MS, 50 * 2 ** Math.min(attempt, 6)),
+    retryStrategy: (attempt) => Math.min(MAX_RETRY_DELAY_MS, 50 * 2 ** Math.min(attempt, 6)),
   });
-  if (mostReplyBytes !== undefined) boundReplies(client, mostReplyBytes);
+  if (maxReplyBytes !== undefined) boundReplies(client, maxReplyBytes);
   // Without a listener, one refused connection would end the process.
   client.on('error', (error: Error) => {
     onError?.(messageOf(error));

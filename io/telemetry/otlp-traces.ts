@@ -16,11 +16,11 @@ import type { Log } from '#core/base/log.ts';
 import { isWithinRatio, type EndedSpan, type Tracing } from '#core/telemetry/trace.ts';
 
 /** Maximum number of spans that wait to be sent, about 10 MB. Further ones are dropped. */
-const MOST_WAITING = 10_000;
+const MAX_QUEUED_SPANS = 10_000;
 /** An unresponsive collector must not delay the shutdown of the program. */
 const CLOSE_WITHIN_MS = 2_000;
 /** Minimum time between two warnings about a failing collector. */
-const WARN_EVERY_MS = 600_000;
+const WARN_INTERVAL_MS = 600_000;
 
 export interface OtlpTracesOptions {
   /** The name of the program in traces. */
@@ -52,11 +52,11 @@ export class OtlpTraces implements Tracing {
     );
     let warnedAtMs = -Infinity;
     setGlobalErrorHandler((error) => {
-      if (performance.now() - warnedAtMs < WARN_EVERY_MS) return;
+      if (performance.now() - warnedAtMs < WARN_INTERVAL_MS) return;
       warnedAtMs = performance.now();
       log.warn({ err: error }, 'the collector takes no traces; they are dropped, and nothing else suffers');
     });
-    this.#processor = new BatchSpanProcessor({ exporter: exporterFor(log), maxQueueSize: MOST_WAITING });
+    this.#processor = new BatchSpanProcessor({ exporter: exporterFor(log), maxQueueSize: MAX_QUEUED_SPANS });
   }
 
   isSampled(traceId: string): boolean {

@@ -16,7 +16,7 @@ import type { CacheUse, NamespacedName, TaskOutcome, Telemetry } from '#core/tel
  * How often Node samples the lag of its event loop. The measured lag is never below this, and a shorter interval would
  * wake an idle operator more often.
  */
-const LAG_EVERY_MS = 20;
+const LAG_SAMPLE_INTERVAL_MS = 20;
 
 /** The labels of one series, such as the names of a namespace and a queue. */
 export type SeriesLabels = Partial<Record<MetricLabel, string | number>>;
@@ -56,7 +56,7 @@ export class PrometheusMetrics implements Telemetry {
       else if (metric.type === 'Counter') this.#counters.set(name, new Counter(options));
       else this.#histograms.set(name, new Histogram({ ...options, buckets: [...metric.buckets] }));
     }
-    collectDefaultMetrics({ register: this.#registry, eventLoopMonitoringPrecision: LAG_EVERY_MS });
+    collectDefaultMetrics({ register: this.#registry, eventLoopMonitoringPrecision: LAG_SAMPLE_INTERVAL_MS });
   }
 
   get contentType(): string {

@@ -27,7 +27,7 @@ export interface AttemptAggregatorOptions extends CostAggregatorDeps {
 type Sweep = Required<Pick<AggregationPassContext, 'swept' | 'noticed'>>;
 
 /** Interval at which workers that have written no events are checked. */
-const sweepEveryMs = 5_000;
+const sweepIntervalMs = 5_000;
 
 /** Aggregates one attempt record, as long as one connection to it works. */
 export class AttemptAggregator {
@@ -113,7 +113,7 @@ export class AttemptAggregator {
   /** Checks the workers that have written no events. */
   async #sweep(users: readonly OpenConnection[]): Promise<Sweep> {
     const [nowMs, swept, noticed] = [this.#options.nowMs(), [] as string[], [] as RecordGap[]];
-    if (Math.abs(nowMs - this.#sweptAtMs) < sweepEveryMs) return { swept, noticed };
+    if (Math.abs(nowMs - this.#sweptAtMs) < sweepIntervalMs) return { swept, noticed };
     this.#sweptAtMs = nowMs;
     for (const namespace of new Set(users.map(({ ref }) => ref.namespace))) {
       const workers = await this.#workersOf(namespace, users);
@@ -124,7 +124,7 @@ export class AttemptAggregator {
       this.#mute.set(namespace, mute);
       const sinceMs = mute.check(unheard, nowMs);
       if (sinceMs !== undefined)
-        noticed.push({ cause: 'OldWorker', fromMs: sinceMs - sweepEveryMs, untilMs: nowMs, namespace });
+        noticed.push({ cause: 'OldWorker', fromMs: sinceMs - sweepIntervalMs, untilMs: nowMs, namespace });
     }
     return { swept, noticed };
   }

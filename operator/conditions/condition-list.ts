@@ -2,7 +2,7 @@
 // `lastTransitionTime` and `observedGeneration`.
 import { cutText } from '#core/base/cut-text.ts';
 import { plainText } from '#core/base/plain-text.ts';
-import { mostMessageCharacters, type Condition } from '#core/resources/condition.ts';
+import { maxConditionMessageLength, type Condition } from '#core/resources/condition.ts';
 
 /** A newly computed condition, without `lastTransitionTime` and `observedGeneration`. */
 export type Verdict = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>;
@@ -29,7 +29,7 @@ export function buildConditions(
     const before = known?.find(({ type }) => type === verdict.type);
     const lastTransitionTime = before?.status === verdict.status ? before.lastTransitionTime : now;
     // A message may quote a container's termination message, and `kubectl describe` prints it unescaped.
-    const message = cutText(plainText(verdict.message), mostMessageCharacters);
+    const message = cutText(plainText(verdict.message), maxConditionMessageLength);
     return { ...verdict, message, lastTransitionTime, observedGeneration: generation };
   });
   return [...next, ...others];

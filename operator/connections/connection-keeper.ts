@@ -41,9 +41,9 @@ const backoff = { baseMs: 500, capMs: 8_000 };
  */
 const refusedBackoff = { baseMs: 500, capMs: 1_000 };
 /** How often the servers of an open connection are probed for liveness and writability. */
-const askEveryMs = 1_000;
+const probeIntervalMs = 1_000;
 /** How often the Secret of an open connection is read again. */
-const checkEveryMs = 5_000;
+const secretCheckIntervalMs = 5_000;
 
 /**
  * Keeps one connection open: reopens it whenever it breaks or its Secret changes, and never stops retrying. A repaired
@@ -113,7 +113,7 @@ export class ConnectionKeeper {
       connection = successor;
     }
     // A connection that breaks again and again must not be opened in a busy loop.
-    this.#failures = this.#timers.nowMs() - openedAtMs < checkEveryMs ? this.#failures + 1 : 0;
+    this.#failures = this.#timers.nowMs() - openedAtMs < secretCheckIntervalMs ? this.#failures + 1 : 0;
     this.#enter({ state: 'Opening' });
   }
 
@@ -140,11 +140,11 @@ export class ConnectionKeeper {
     }
     const ends = AbortSignal.any([broken.signal, this.#stopped.signal]);
     let checkedAtMs = this.#timers.nowMs();
-    while (await this.#hasRested(askEveryMs * (0.8 + this.#timers.chance() * 0.4), ends)) {
+    while (await this.#hasRested(probeIntervalMs * (0.8 + this.#timers.chance() * 0.4), ends)) {
       const refusal = await findRefusal(connection).catch(() => 'Broken' as const);
       if (refusal === 'Broken') return undefined;
       this.#enter(ready(connection, refusal));
-      if (this.#timers.nowMs() - checkedAtMs < checkEveryMs) continue;
+      if (this.#timers.nowMs() - checkedAtMs < secretCheckIntervalMs) continue;
       checkedAtMs = this.#timers.nowMs();
       if (!(await this.#isAsItsSecret(connection))) return undefined;
       await connection.claims?.report().catch(() => undefined);

@@ -11,7 +11,7 @@ import { connectionKeyOf, type ConnectionRef, type ConnectionState, type OpenCon
  * connection.
  */
 const idleMs = 10 * 60_000;
-const sweepEveryMs = 60_000;
+const sweepIntervalMs = 60_000;
 
 interface RegistryOptions extends KeeperOptions {
   /**
@@ -93,7 +93,7 @@ export class ConnectionRegistry {
   }
 
   #sweepLater(): void {
-    this.#stopSweeping = this.#timers.after(sweepEveryMs, () => {
+    this.#stopSweeping = this.#timers.after(sweepIntervalMs, () => {
       this.#sweep();
       this.#sweepLater();
     });

@@ -115,7 +115,7 @@ async function openSide(
       address: side.address,
       name: `arpeggio-operator-${side.role}`,
       commandTimeoutMs,
-      mostReplyBytes: limits.replyBytes,
+      maxReplyBytes: limits.replyBytes,
       ...(side.ca === undefined ? {} : { ca: side.ca }),
     });
     const server = await probeServer(redis, side);

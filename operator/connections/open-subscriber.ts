@@ -7,5 +7,5 @@ import type { ConnectionRef } from './connection-state.ts';
 
 /** Opens a dedicated Redis client for pub/sub subscriptions on one of a connection's servers. */
 export function openSubscriber({ namespace, name }: ConnectionRef, { ca }: Connection, address: RedisAddress): Redis {
-  return openRedis({ address, ca, name: `arpeggio-hears-${namespace}-${name}`, mostReplyBytes: limits.replyBytes });
+  return openRedis({ address, ca, name: `arpeggio-hears-${namespace}-${name}`, maxReplyBytes: limits.replyBytes });
 }

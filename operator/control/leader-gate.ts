@@ -11,15 +11,15 @@ import { processTimers, abortableSleep } from '#io/process-timers.ts';
  */
 export const leaseTimes = {
   durationSeconds: 4,
-  renewEveryMs: 1_000,
+  renewIntervalMs: 1_000,
   /** The leader steps down by itself this long after it sent the request for its last successful renewal. */
   renewWithinMs: 10_000,
   /** How often a standby checks the Lease. A leadership handoff takes about as long. */
-  retryEveryMs: 250,
+  retryIntervalMs: 250,
 } as const;
 
 /** Maximum number of concurrent renewal requests. The client has this many connections for them. */
-const MOST_RENEWALS = 2;
+const MAX_CONCURRENT_RENEWALS = 2;
 
 export interface LeaderGateOptions {
   readonly lease: Pick<Lease, 'tryAcquire' | 'renew' | 'release'>;
@@ -46,7 +46,7 @@ export async function runLeaderGate(options: LeaderGateOptions, signal: AbortSig
     // the Lease since. In that case it is acquired again.
     const isFresh = timers.nowMs() - askedAtMs < leaseTimes.durationSeconds * 1_000;
     if (isOurs && isFresh) await runTerm({ ...options, timers, askedAtMs }, signal);
-    await hasRested(timers, leaseTimes.retryEveryMs * (0.8 + timers.chance() * 0.4), signal);
+    await hasRested(timers, leaseTimes.retryIntervalMs * (0.8 + timers.chance() * 0.4), signal);
   }
 }
 
@@ -107,8 +107,8 @@ interface Renewals extends Pick<TermOptions, 'lease' | 'log' | 'timers'> {
  */
 async function keepRenewed(renewals: Renewals, over: AbortSignal): Promise<void> {
   const asking = new Set<Promise<void>>();
-  while (await hasRested(renewals.timers, leaseTimes.renewEveryMs, over)) {
-    if (asking.size >= MOST_RENEWALS) continue;
+  while (await hasRested(renewals.timers, leaseTimes.renewIntervalMs, over)) {
+    if (asking.size >= MAX_CONCURRENT_RENEWALS) continue;
     const renewal = renewOnce(renewals).finally(() => asking.delete(renewal));
     asking.add(renewal);
   }

@@ -16,7 +16,7 @@ import type { Requeue } from './controller.ts';
  * Minimum interval between writes that change conditions, unless `quietMs` is shorter. Without it, two operators that
  * lead at once and see different things would overwrite each other as fast as they can.
  */
-const mostQuietOfConditionsMs = 200;
+const conditionWriteIntervalMs = 200;
 
 /** An object with a status. */
 type WithStatus = KubeObject & { readonly status?: object };
@@ -52,7 +52,7 @@ export class StatusWriter<T extends WithStatus> {
     const key = keyOf(object);
     const patch = patchOf(object.status, status);
     if (patch === undefined) return undefined;
-    const intervalMs = 'conditions' in patch ? Math.min(quietMs, mostQuietOfConditionsMs) : quietMs;
+    const intervalMs = 'conditions' in patch ? Math.min(quietMs, conditionWriteIntervalMs) : quietMs;
     const waitMs = (this.#writtenAtMs.get(key) ?? -Infinity) + intervalMs - timers.nowMs();
     if (waitMs > 0) return { requeueAfterMs: waitMs };
     try {

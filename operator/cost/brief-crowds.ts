@@ -14,7 +14,7 @@ export interface Crowd {
 
 const periodMs = 10_000;
 /** Fewer runs are no load for the API server, so each waits for its own attempt events. */
-const leastRuns = 100;
+const minRuns = 100;
 /** After a costly run, runs with the same steps wait for their own attempt events for this long. */
 const waryMs = 60_000;
 
@@ -45,5 +45,5 @@ export class BriefCrowds {
 }
 
 export function isBriefFlood({ ended, endedEarlier, costlyAtMs }: Crowd, nowMs: number): boolean {
-  return ended + endedEarlier > leastRuns && nowMs - costlyAtMs >= waryMs;
+  return ended + endedEarlier > minRuns && nowMs - costlyAtMs >= waryMs;
 }

@@ -72,7 +72,7 @@ export class CostAggregator {
     const idle = new Map<string, CostSurroundings['idle']>();
     for (const { namespace, connections } of scopes) {
       const { atMs, isActive } = this.#rounds.get(namespace) ?? { atMs: 0, isActive: this.#wasRead };
-      const isAll = Math.abs(nowMs - atMs) >= costLimits.settleEveryMs;
+      const isAll = Math.abs(nowMs - atMs) >= costLimits.chargeIdleIntervalMs;
       const pods = this.#dueIn(namespace, isAll).filter(({ connection }) => connections.includes(connection));
       if (pods.length > 0 || (isAll && isActive)) idle.set(namespace, { pods: pods.map(({ name }) => name), isAll });
     }

@@ -30,9 +30,9 @@ export interface CostScope {
 /** The events of a run are in the attempt record within this time after its end. */
 const eventsWithinMs = 1_000;
 /** The cost of a live run is written again after half of the run's age, within these limits. */
-const [leastPauseMs, mostPauseMs] = [30_000, 600_000];
+const [minIntervalMs, maxIntervalMs] = [30_000, 600_000];
 /** Maximum number of statuses of one namespace that are written, sequentially, after one poll of the record. */
-const [mostLive, mostEnded] = [5, 200];
+const [maxLiveWrites, maxEndedWrites] = [5, 200];
 
 /** One instance serves one attempt record. */
 export class CostWriter {
@@ -84,7 +84,7 @@ export class CostWriter {
 function takeDue(unshown: Set<CostedRun>, connections: readonly string[], nowMs: number): CostedRun[] {
   const due = [...unshown].filter((run) => connections.includes(run.connection) && isDue(run, nowMs));
   const { live = [], ended = [] } = Object.groupBy(due, (run) => (run.endedAtMs === undefined ? 'live' : 'ended'));
-  const taken = [...live.slice(0, mostLive), ...ended.slice(0, mostEnded)];
+  const taken = [...live.slice(0, maxLiveWrites), ...ended.slice(0, maxEndedWrites)];
   for (const run of taken) unshown.delete(run);
   return taken;
 }
@@ -103,5 +103,5 @@ function nextCostOf(status: WorkflowStatus, cost: RunCost | undefined): StatusCo
 function isDue({ endedAtMs, shownAtMs, startedAt }: CostedRun, nowMs: number): boolean {
   if (endedAtMs !== undefined) return nowMs - endedAtMs >= Math.max(eventsWithinMs, 1.5 * (shownAtMs - endedAtMs));
   const ageMs = nowMs - Date.parse(startedAt) || 0;
-  return nowMs - shownAtMs >= Math.min(mostPauseMs, Math.max(leastPauseMs, ageMs / 2));
+  return nowMs - shownAtMs >= Math.min(maxIntervalMs, Math.max(minIntervalMs, ageMs / 2));
 }

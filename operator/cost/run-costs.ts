@@ -45,7 +45,7 @@ export interface RunCostsDeps {
 }
 
 /** A run with more steps joins no burst, because one status write is negligible compared with its tasks. */
-const mostStepsInCrowd = 100;
+const maxStepsInBurst = 100;
 
 /**
  * The minimum number of deleted runs that are remembered, because their last attempt events arrive a second after their
@@ -135,7 +135,7 @@ export class RunCosts {
   }
 
   #join(namespace: string, known: CostedRun, plan: Plan): void {
-    if (known.crowd !== undefined || plan.steps.length > mostStepsInCrowd || !this.#isCounted(namespace)) return;
+    if (known.crowd !== undefined || plan.steps.length > maxStepsInBurst || !this.#isCounted(namespace)) return;
     known.crowd = this.#crowds.join(`${namespace}/${shapeOf(plan) ?? ''}`, this.#deps.nowMs());
     if (known.cost !== undefined) known.crowd.costlyAtMs = this.#deps.nowMs();
   }

@@ -16,7 +16,7 @@ const DOUBT_MS = 60_000;
  * How many consecutive readings must show more consumers than pool workers before an external worker is assumed. A
  * pool's worker may subscribe a moment before it reports that it is online.
  */
-const MOST_SURPLUS_READINGS = 8;
+const MAX_SURPLUS_READINGS = 8;
 
 export interface QueueFlowsOptions {
   readonly depths: Pick<Depths, 'subscribe'>;
@@ -106,7 +106,7 @@ export class QueueFlows {
     const atMs = this.#options.nowMs();
     const hasSurplus = (reading.listeners?.get(queue) ?? 0) > workers;
     const surplusReadings = hasSurplus ? before.surplusReadings + 1 : 0;
-    const isDoubtful = surplusReadings >= MOST_SURPLUS_READINGS || reading.servedElsewhere?.has(queue) === true;
+    const isDoubtful = surplusReadings >= MAX_SURPLUS_READINGS || reading.servedElsewhere?.has(queue) === true;
     const doubtUntilMs = isDoubtful ? atMs + DOUBT_MS : before.doubtUntilMs;
     const counts = doubtUntilMs > atMs ? undefined : countsOf(queue, reading);
     const flow = counts === undefined ? undefined : recordFlowReading(before.flow, { atMs, ...counts });

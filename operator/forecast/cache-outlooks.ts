@@ -11,7 +11,7 @@ import { keysOf, type CachedTask } from '../runs/cache/call-keys.ts';
 import type { RunsCache } from '../runs/ports/run-ports.ts';
 
 /** Maximum number of unfinished cached steps that are looked up per run. */
-const mostSteps = 100;
+const maxSteps = 100;
 
 /**
  * Returns the outlook of each unfinished cached step. `taskQueueOf` takes the index of a step. Throws if the cache
@@ -22,7 +22,7 @@ export async function outlooksOf(
   { store, images }: RunsCache,
   taskQueueOf: (step: number) => string | undefined,
 ): Promise<ReadonlyMap<number, Outlook>> {
-  const tasks = openTasks(view).slice(0, mostSteps);
+  const tasks = openTasks(view).slice(0, maxSteps);
   const { calls } = keysOf(
     view,
     tasks.filter((task) => isKnown(view, task)),

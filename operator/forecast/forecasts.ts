@@ -106,7 +106,7 @@ class NamespaceForecast {
     const nowMs = this.#deps.nowMs();
     const served = pools.map((pool) => ({ pool, queues: this.#queuesOf(pool) }));
     const queues = new Map(served.flatMap((each) => each.queues.map((queue) => [queue.key, queue] as const)));
-    const withinMs = pools.reduce((most, pool) => Math.max(most, startAheadMsOf(pool)), 0);
+    const withinMs = pools.reduce((max, pool) => Math.max(max, startAheadMsOf(pool)), 0);
     const { runs, schedules } = this.#makersFor(new Set(queues.keys()));
     const forecasts = [
       ...this.#deps.engines.driversIn(this.#namespace).map((driver) => runs.of(driver, nowMs)),

@@ -13,7 +13,7 @@ import type { LiveRun } from '../runs/run/live-run.ts';
 import { outlooksOf } from './cache-outlooks.ts';
 
 /** The maximum age of a cached forecast, after which a changed route or deadline shows in it. */
-const longestKeptMs = 30_000;
+const maxAgeMs = 30_000;
 /**
  * Throttles the forecasts of large runs, which scan every state slot: one is reused for at least a millisecond per this
  * many slots.
@@ -23,7 +23,7 @@ const slotsPerMs = 20;
  * The interval at which the result cache is queried for a run that changes. Otherwise it is queried once in
  * `longestKeptMs`.
  */
-const askEveryMs = 2_000;
+const cacheQueryIntervalMs = 2_000;
 
 interface Known extends RunForecast {
   readonly rev: number;
@@ -93,7 +93,7 @@ export class RunForecasts {
     if (run.cache === undefined || run.settings.noCache === true) return undefined;
     const asked = this.#asked.get(run) ?? { atMs: -Infinity, rev: -1 };
     this.#asked.set(run, asked);
-    if (nowMs - asked.atMs < (asked.rev === run.rev ? longestKeptMs : askEveryMs)) return asked.outlooks;
+    if (nowMs - asked.atMs < (asked.rev === run.rev ? maxAgeMs : cacheQueryIntervalMs)) return asked.outlooks;
     [asked.atMs, asked.rev] = [nowMs, run.rev];
     // Errors are ignored, because the run itself reports an unavailable cache.
     void outlooksOf(run.view, run.cache.ofEngine, (step) => run.routeOf(step)?.taskQueue)
@@ -124,5 +124,5 @@ function isFresh(known: Known, run: LiveRun, now: Pick<Known, 'pastRuns' | 'outl
   const ageMs = nowMs - madeAtMs;
   if (ageMs < run.view.state.slots.length / slotBytes / slotsPerMs) return true;
   // The forecast of an overdue run is stale immediately, but changes only with the clock, so it is reused for a second.
-  return rev === run.rev && ageMs < longestKeptMs && (nowMs < staleAtMs || ageMs < 1_000);
+  return rev === run.rev && ageMs < maxAgeMs && (nowMs < staleAtMs || ageMs < 1_000);
 }

@@ -35,7 +35,7 @@ import { outlooksOf } from './cache-outlooks.ts';
  */
 const maxPlansPerRefresh = 50;
 /** The maximum age of a cached forecast, after which a changed template or route shows in it. */
-const longestKeptMs = 60_000;
+const maxAgeMs = 60_000;
 
 interface Sources {
   readonly reflectors: Pick<Reflectors, 'cronWorkflows' | 'workflowTemplates' | 'taskQueues'>;
@@ -132,7 +132,7 @@ export class ScheduleForecasts {
 }
 
 function isFresh(known: Known | undefined, schedule: CronWorkflow, nowMs: number): boolean {
-  return known?.schedule === schedule && nowMs - known.madeAtMs <= longestKeptMs;
+  return known?.schedule === schedule && nowMs - known.madeAtMs <= maxAgeMs;
 }
 
 /** Returns when the next run is due. `Infinity` if it may be skipped, or may have to wait for an earlier run. */

@@ -18,7 +18,7 @@ const noRun = 'arpeggio-looks-at-the-store';
 
 /** How often the workers' report about a volume is read. */
 const volumeCheckIntervalMs = 5_000;
-const mostCharacters = 500;
+const maxCharacters = 500;
 
 /**
  * Probes an object store directly. The operator does not mount volumes, so for a volume it reads what workers have
@@ -33,7 +33,7 @@ export const checkValueStore: Job = ({ config, valueStoreTroubles }) => ({
         note(valueStoreTroubles, trouble);
         return trouble === undefined ? checkIntervalMs : soonMs;
       };
-      return { run, startsAtOnce: true };
+      return { run, runsImmediately: true };
     }
     const { values, resultKeyPrefix } = connection.settings;
     if (values === undefined || !('claim' in values)) return undefined;
@@ -41,8 +41,8 @@ export const checkValueStore: Job = ({ config, valueStoreTroubles }) => ({
     const run = async (): Promise<void> => {
       // An unreachable Redis is already reported in the state of the connection.
       const text = await valueIndex.trouble().catch(() => undefined);
-      note(valueStoreTroubles, text && cutText(plainLine(text), mostCharacters));
+      note(valueStoreTroubles, text && cutText(plainLine(text), maxCharacters));
     };
-    return { run, everyMs: volumeCheckIntervalMs, startsAtOnce: true };
+    return { run, everyMs: volumeCheckIntervalMs, runsImmediately: true };
   },
 });

@@ -10,10 +10,10 @@ import type { Job, JobDeps, Work } from './job.ts';
 type Postgres = Pick<PostgresHistory, 'prepare' | 'add' | 'dropBefore' | 'close'>;
 
 /** How often ended runs are copied, and how many runs of a connection go into one batch. */
-const [EVERY_MS, AT_ONCE] = [5_000, 100];
+const [COPY_INTERVAL_MS, COPY_BATCH_SIZE] = [5_000, 100];
 
 /** How often old runs are deleted, and how many by one statement, so that each statement is quick. */
-const [DROP_EVERY_MS, DROPPED_AT_ONCE] = [3_600_000, 1_000];
+const [DROP_INTERVAL_MS, DROP_BATCH_SIZE] = [3_600_000, 1_000];
 
 /**
  * Does nothing unless the chart names a PostgreSQL. While that is unreachable, ended runs wait in Redis, and no run is
@@ -32,7 +32,7 @@ export function copyTo(postgres: Postgres, { connections, config, log, nowMs, te
       if (!isPrepared) await postgres.prepare();
       isPrepared = true;
       for (const connection of connections.listReady()) await copyFrom(connection, postgres, term);
-      if (nowMs() - droppedAtMs > DROP_EVERY_MS) {
+      if (nowMs() - droppedAtMs > DROP_INTERVAL_MS) {
         // Set before the attempt, so that it also counts if it fails. A slow PostgreSQL would otherwise get the same
         // work again and again.
         droppedAtMs = nowMs();
@@ -45,12 +45,12 @@ export function copyTo(postgres: Postgres, { connections, config, log, nowMs, te
       isAway = true;
     }
   };
-  return { everyMs: EVERY_MS, startsAtOnce: true, run, close: () => postgres.close() };
+  return { everyMs: COPY_INTERVAL_MS, runsImmediately: true, run, close: () => postgres.close() };
 }
 
 async function dropOld(postgres: Postgres, endedAtMs: number, term: AbortSignal): Promise<void> {
-  for (let dropped = DROPPED_AT_ONCE; dropped === DROPPED_AT_ONCE && !term.aborted;)
-    dropped = await postgres.dropBefore(endedAtMs, DROPPED_AT_ONCE);
+  for (let dropped = DROP_BATCH_SIZE; dropped === DROP_BATCH_SIZE && !term.aborted;)
+    dropped = await postgres.dropBefore(endedAtMs, DROP_BATCH_SIZE);
 }
 
 async function copyFrom(connection: OpenConnection, postgres: Postgres, term: AbortSignal): Promise<void> {
@@ -58,7 +58,7 @@ async function copyFrom(connection: OpenConnection, postgres: Postgres, term: Ab
   const location = { client, prefix: settings.resultKeyPrefix, namespaceUid };
   try {
     while (!term.aborted && namespaceUid !== '') {
-      const { names, runs } = await readUncopied(location, AT_ONCE);
+      const { names, runs } = await readUncopied(location, COPY_BATCH_SIZE);
       if (names.length === 0) return;
       await postgres.add(runs);
       await forgetUncopied(location, names);

@@ -30,7 +30,7 @@ export interface Work {
   /** The interval between passes. If absent, a pass runs only on request, or one second after a pass that failed. */
   readonly everyMs?: number;
   /** Whether the first pass runs immediately. Default: it waits like the others. */
-  readonly startsAtOnce?: boolean;
+  readonly runsImmediately?: boolean;
   /** What to log when a pass fails. If absent, no failure is expected, so one is logged as an error. */
   readonly failure?: Failure;
   /** Called at the end, once no pass is under way. */

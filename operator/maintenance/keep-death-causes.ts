@@ -32,7 +32,7 @@ export const keepDeathCauses: Job = (deps, scopesIn) => {
       };
       return {
         run,
-        startsAtOnce: pods.size > 0,
+        runsImmediately: pods.size > 0,
         failure: { message: 'could not note why a worker died; trying again' },
       };
     },

@@ -49,7 +49,7 @@ export const keepKeysAlive: Job = ({ ports: { renewKeys }, reflectors, log, nowM
       // `everyMs` only follows a pass that has failed.
       return {
         run,
-        startsAtOnce: true,
+        runsImmediately: true,
         everyMs: 60_000,
         failure: { message: 'keys could not be renewed; trying again' },
       };

@@ -39,7 +39,7 @@ export const readDepths: Job = (deps) => {
       const isIdle = (): boolean => timers.nowMs() - changedAtMs > idleAfterMs;
       const intervalMs = (): number => {
         const load = Math.max(open / freeConnections, (depths.get(ref)?.waiting.size ?? 0) / freeQueues);
-        return ports.pollEveryMs * (isIdle() ? Math.min(4, Math.max(1, load)) : 1);
+        return ports.pollIntervalMs * (isIdle() ? Math.min(4, Math.max(1, load)) : 1);
       };
       const run = async (): Promise<number> => {
         const canWait = isIdle() && timers.nowMs() + intervalMs() - readAtMs <= maxReadingAgeMs;
@@ -60,7 +60,7 @@ export const readDepths: Job = (deps) => {
       const see = ({ reading, queues, podUids }: DepthChange): void => {
         if (reading !== undefined && queues.size + podUids.size > 0) changedAtMs = timers.nowMs();
       };
-      return { run, see, startsAtOnce: true, close: () => (open -= 1) };
+      return { run, see, runsImmediately: true, close: () => (open -= 1) };
     },
   };
 };

@@ -7,7 +7,7 @@ import { wireNamesOf } from '../observed/routed-queue.ts';
 import type { Job } from './job.ts';
 
 /** Queue settings rarely change, and no work waits for them. */
-const everyMs = 10_000;
+const pollIntervalMs = 10_000;
 /** The interval while a queue is missing that the operator is about to create. */
 const soonMs = 1_000;
 
@@ -21,13 +21,13 @@ export const readQueueFacts: Job = ({ reflectors, depths, brokerFacts }) => ({
       try {
         const queues = await read(names);
         note(brokerFacts, { queues, elsewhere: countElsewhere(queues, depths.get(ref)) });
-        return names.every((name) => queues.has(name)) ? everyMs : soonMs;
+        return names.every((name) => queues.has(name)) ? pollIntervalMs : soonMs;
       } catch (error) {
         note(brokerFacts, { unavailable: errorText(error) });
-        return everyMs;
+        return pollIntervalMs;
       }
     };
-    return { run, startsAtOnce: true };
+    return { run, runsImmediately: true };
   },
 });
 

@@ -21,5 +21,5 @@ export const rememberQueues: Job = (deps) => {
       return AFTER_FAILURE_MS;
     }
   };
-  return { everyMs: 1_000, startsAtOnce: true, run, close: share.onGain((namespaces) => remembered.gain(namespaces)) };
+  return { everyMs: 1_000, runsImmediately: true, run, close: share.onGain((namespaces) => remembered.gain(namespaces)) };
 };

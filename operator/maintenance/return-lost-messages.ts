@@ -24,7 +24,7 @@ const unknownForMs = 3_000;
  */
 const outlivesPodMs = 4_000;
 /** Maximum number of pod terminations that are remembered. Fewer pods than this end during a broker outage. */
-const mostEnds = 10_000;
+const maxRememberedEnds = 10_000;
 
 /**
  * A pod is dead when it was deleted, or when its containers have ended for good.
@@ -54,7 +54,7 @@ export const returnLostMessages: Job = (deps, scopesIn) => {
     if (pod?.metadata.uid === undefined || (object !== undefined && !isEndedPod(object))) return;
     const gone = { uid: pod.metadata.uid, end: workerEndOf(pod) };
     const [oldest] = ends.set(gone.uid, gone.end).keys();
-    if (ends.size > mostEnds && oldest !== undefined) ends.delete(oldest);
+    if (ends.size > maxRememberedEnds && oldest !== undefined) ends.delete(oldest);
     // A pod serves one connection of its namespace. Which one is no longer known, so all are tried; there are few.
     for (const scope of scopesIn(pod.metadata.namespace ?? '')) retireWhenSafe(pod, gone, scope);
   });

@@ -130,8 +130,8 @@ class JobRunner {
    * Schedules the first pass. It is aligned with the start of the term, so that jobs also run on a connection that
    * keeps being reopened.
    */
-  #begin({ everyMs, startsAtOnce }: Work, timer: DueTimer): void {
-    if (startsAtOnce === true) timer.now();
+  #begin({ everyMs, runsImmediately }: Work, timer: DueTimer): void {
+    if (runsImmediately === true) timer.now();
     else if (everyMs !== undefined) timer.within(everyMs - ((this.#deps.timers.nowMs() - this.#begunAtMs) % everyMs));
   }
 

@@ -12,7 +12,7 @@ import type { Job, JobDeps, JobScope } from './job.ts';
  * The longest interval between two passes over a queue. Each pass frees the permits of dead workers and, with RabbitMQ,
  * parks further messages.
  */
-const EVERY_MS = 1_000;
+const MAX_INTERVAL_MS = 1_000;
 /**
  * The shortest interval between two passes without remaining work. Workers sustain a fast rate limit by themselves; the
  * operator only has to notice in time to start a pod.
@@ -22,8 +22,8 @@ const SOONEST_MS = 100;
  * Redis serves no other client while it sorts a batch. So each batch is followed by a pause of the same length, up to
  * this limit.
  */
-const LONGEST_PAUSE_MS = 10;
-const QUEUES_AT_ONCE = 8;
+const MAX_PAUSE_MS = 10;
+const QUEUE_CONCURRENCY = 8;
 /** After this many consecutive failures, the TaskQueue reports the problem. */
 const MANY_FAILURES = 5;
 
@@ -96,7 +96,7 @@ class KeyedQueueMaintainer {
   async run(): Promise<number> {
     const nowMs = this.#deps.timers.nowMs();
     const due = [...this.#queues].filter(([, { dueAtMs }]) => dueAtMs <= nowMs);
-    const first = due.toSorted(([, one], [, other]) => one.dueAtMs - other.dueAtMs).slice(0, QUEUES_AT_ONCE);
+    const first = due.toSorted(([, one], [, other]) => one.dueAtMs - other.dueAtMs).slice(0, QUEUE_CONCURRENCY);
     await Promise.all(first.map(([queue, tended]) => this.#tend(queue, tended)));
     return this.#nextInMs();
   }
@@ -123,13 +123,13 @@ class KeyedQueueMaintainer {
     const [{ timers, log }, { broker, ref }] = [this.#deps, this.#scope.connection];
     const begunAtMs = timers.nowMs();
     try {
-      const { hasWorkLeft, nextInMs = EVERY_MS } = await broker.maintainKeyQueues(queue);
-      const pauseMs = Math.min(LONGEST_PAUSE_MS, Math.max(1, timers.nowMs() - begunAtMs));
-      const waitMs = hasWorkLeft ? pauseMs : Math.min(EVERY_MS, Math.max(SOONEST_MS, nextInMs));
+      const { hasWorkLeft, nextInMs = MAX_INTERVAL_MS } = await broker.maintainKeyQueues(queue);
+      const pauseMs = Math.min(MAX_PAUSE_MS, Math.max(1, timers.nowMs() - begunAtMs));
+      const waitMs = hasWorkLeft ? pauseMs : Math.min(MAX_INTERVAL_MS, Math.max(SOONEST_MS, nextInMs));
       Object.assign(tended, { dueAtMs: timers.nowMs() + waitMs, hasWorkLeft, failed: 0 });
     } catch (err) {
       if (tended.failed === 0 && !this.#scope.hasEnded()) log.warn({ ...ref, queue, err }, failures.tend);
-      Object.assign(tended, { dueAtMs: timers.nowMs() + EVERY_MS, failed: tended.failed + 1 });
+      Object.assign(tended, { dueAtMs: timers.nowMs() + MAX_INTERVAL_MS, failed: tended.failed + 1 });
     }
   }
 

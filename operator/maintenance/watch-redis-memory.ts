@@ -37,7 +37,7 @@ export const watchRedisMemory: Job = ({ depths, timers, ports: { readMemory }, r
       hadDepths = reading !== undefined;
     };
     const failure = { message: 'the memory of Redis could not be read; trying again' };
-    return { run, failure, everyMs: POLL_INTERVAL_MS, startsAtOnce: true };
+    return { run, failure, everyMs: POLL_INTERVAL_MS, runsImmediately: true };
   },
 });
 

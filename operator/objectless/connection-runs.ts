@@ -6,7 +6,7 @@ import { limits } from '#core/base/limits.ts';
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import { droppedAtOnce, type CanvasRunStore } from '#io/objectless/objectless-store.ts';
+import { trimBatchSize, type CanvasRunStore } from '#io/objectless/objectless-store.ts';
 import type { ConnectionRef, OpenConnection } from '../connections/connection-state.ts';
 import { isLive, ttlMsOf } from '../controllers/workflow/workflow-settings.ts';
 import { queuesOf } from '../observed/routed-queue.ts';
@@ -259,7 +259,7 @@ export class ConnectionRuns {
     const { reflectors, nowMs } = this.#options;
     const succeeded = maxFinishedOf(queuesOf(reflectors, this.ref));
     const bounds = { nowMs: nowMs(), succeeded, failed: limits.failedCanvasRuns, bytes: limits.storedCanvasRunBytes };
-    while ((await store.trim(bounds)) === droppedAtOnce && !this.#isClosed);
+    while ((await store.trim(bounds)) === trimBatchSize && !this.#isClosed);
   }
 
   /**

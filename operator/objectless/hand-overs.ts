@@ -8,7 +8,7 @@ import { makeWorkflow, passRunTo } from './hand-over.ts';
 import type { LiveCanvasRuns } from './live-shelf.ts';
 import type { CanvasRunOptions } from './objectless-options.ts';
 
-const atOnce = 8;
+const promotionConcurrency = 8;
 /** How long to wait for the watch to show the promoted Workflow, and how long to wait after a failure. */
 const againMs = 2_000;
 /** How long unrequested promotions are paused after the API server has refused a Workflow. */
@@ -80,7 +80,7 @@ export class HandOvers {
   /** Starts the promotions that are due. */
   goOn(): void {
     for (const [name, uid] of this.#wanted) {
-      if (this.#working >= atOnce || this.#isClosed) return;
+      if (this.#working >= promotionConcurrency || this.#isClosed) return;
       const run = this.#liveRuns.runs.get(name);
       if (run === undefined || (this.#notBeforeMs.get(uid) ?? 0) > this.#options.timers.nowMs()) continue;
       if (this.hasPassed(run)) this.#remove(run);

@@ -6,11 +6,11 @@ import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { CanvasRunStore, CanvasRunWrite } from '#io/objectless/objectless-store.ts';
 
-const writesAtOnce = 500;
+const writeBatchSize = 500;
 /** Small, because the specs of restored runs may be large. */
-const restoredAtOnce = 20;
+const restoreBatchSize = 20;
 /** Limits retries, so that two operators that both lead cannot invalidate each other's writes forever. */
-const mostTries = 3;
+const maxAttempts = 3;
 
 /**
  * Computes a write from the run's state at the time of the write. It may be called more than once. Undefined writes
@@ -95,7 +95,7 @@ export class LiveCanvasRuns {
     // Yield once, so that changes requested in the same tick go into one batch.
     await Promise.resolve();
     while (this.#pending.length > 0) {
-      const batch = this.#pending.splice(0, writesAtOnce);
+      const batch = this.#pending.splice(0, writeBatchSize);
       try {
         await this.#write(batch);
       } catch (error) {
@@ -108,7 +108,7 @@ export class LiveCanvasRuns {
   async #write(batch: readonly Pending[]): Promise<void> {
     const { store } = this;
     if (store === undefined) throw new Error('the connection that keeps the run is not open');
-    for (let tries = 0; tries < mostTries; tries += 1) {
+    for (let tries = 0; tries < maxAttempts; tries += 1) {
       if ((tries > 0 || this.#revision === undefined) && !(await this.#merge(store))) continue;
       const decided = this.#decide(batch);
       const writes = decided.filter((write) => write !== undefined);
@@ -153,7 +153,7 @@ export class LiveCanvasRuns {
     const lacking = [...this.#runs].filter(([name, run]) => isNewer(run, stored.get(name)));
     try {
       while (lacking.length > 0) {
-        const writes = lacking.slice(0, restoredAtOnce).map(([, run]) => ({ is: 'Restore', run }) as const);
+        const writes = lacking.slice(0, restoreBatchSize).map(([, run]) => ({ is: 'Restore', run }) as const);
         if ((await this.#send(store, writes)) === undefined) return false;
         lacking.splice(0, writes.length);
       }

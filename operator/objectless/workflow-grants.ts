@@ -2,7 +2,7 @@
 // runs. It respects each TaskQueue's limit on Workflows, and a rate limit.
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import type { Slots } from '#core/workflow/state/slots.ts';
-import { owedAtOnce, type CanvasRunStore } from '#io/objectless/objectless-store.ts';
+import { promisedBatchSize, type CanvasRunStore } from '#io/objectless/objectless-store.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import { sentCanvasOf } from '../controllers/canvas/canvas-workflow.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
@@ -68,7 +68,7 @@ export class WorkflowGrants {
    * Promotes runs that ended without the Workflow that they were promised. They do not count against the queue's limit.
    */
   async payEnded(names: readonly string[], store: CanvasRunStore, audit: RunAudit | undefined): Promise<void> {
-    const capacity = this.#handOvers.areRefused ? 0 : owedAtOnce - this.#handOvers.size;
+    const capacity = this.#handOvers.areRefused ? 0 : promisedBatchSize - this.#handOvers.size;
     const pay = async (name: string): Promise<void> => {
       if ((await audit?.takeOver(name, promote)) === true) return;
       const ended = await store.read(name);

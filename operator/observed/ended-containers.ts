@@ -6,7 +6,7 @@ import type { Pod } from './observed-objects.ts';
 import type { Reflectors } from './reflectors.ts';
 
 /** Maximum number of pods that are remembered, and of terminations for each. */
-const [mostPods, mostEnds] = [2_000, 8];
+const [maxPods, maxEndsPerPod] = [2_000, 8];
 
 interface Remembered {
   readonly namespace: string;
@@ -47,11 +47,11 @@ export class EndedContainers {
       ({ fromMs, untilMs }) =>
         (untilMs !== undefined && !isRemoved(pod)) || !known.some((each) => each.fromMs >= fromMs),
     );
-    const ends = [...new Map([...known, ...shown].map((end) => [end.fromMs, end])).values()].slice(-mostEnds);
+    const ends = [...new Map([...known, ...shown].map((end) => [end.fromMs, end])).values()].slice(-maxEndsPerPod);
     if (JSON.stringify(ends) === JSON.stringify(known)) return false;
     this.#pods.delete(uid);
     const [oldest = ''] = this.#pods.set(uid, { namespace, ends }).keys();
-    if (this.#pods.size > mostPods) this.#pods.delete(oldest);
+    if (this.#pods.size > maxPods) this.#pods.delete(oldest);
     return true;
   }
 }

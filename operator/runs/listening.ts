@@ -126,8 +126,8 @@ export class Listening {
 
   #sweepLater(): void {
     if (this.#isClosed) return;
-    const { clock, sweepEveryMs = usualSweepMs } = this.#ports;
-    this.#stopSweeping = clock.after(sweepEveryMs, () => {
+    const { clock, sweepIntervalMs = usualSweepMs } = this.#ports;
+    this.#stopSweeping = clock.after(sweepIntervalMs, () => {
       void this.#sweepOnce({ everything: false }).finally(() => {
         this.#sweepLater();
       });

@@ -97,7 +97,7 @@ class PartitionHolder {
     } catch (error) {
       if (!this.#isFailing) log.warn({ err: error }, 'cannot read or change the shares in the lease; trying again');
       this.#isFailing = true;
-      await this.#sleep(leaseTimes.retryEveryMs);
+      await this.#sleep(leaseTimes.retryIntervalMs);
     }
   }
 
@@ -157,7 +157,7 @@ class PartitionHolder {
   async #pollLater(): Promise<void> {
     const { lease, timers } = this.#options;
     const isAlone = lease.partitions.operators.length === 1;
-    await this.#sleep(isAlone ? leaseTimes.renewEveryMs : leaseTimes.retryEveryMs * (0.8 + timers.chance() * 0.4));
+    await this.#sleep(isAlone ? leaseTimes.renewIntervalMs : leaseTimes.retryIntervalMs * (0.8 + timers.chance() * 0.4));
     if (lease.partitions.operators.length > 1 && this.isMember) await lease.refresh();
   }
 

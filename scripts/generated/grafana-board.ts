@@ -17,12 +17,12 @@ const here = 'namespace=~"$namespace"';
  * Deduplicates a gauge. After a change of leader, Prometheus has the series of both operators until it scrapes the old
  * one again.
  */
-function once(gauge: string, labels: string): string {
+function deduplicated(gauge: string, labels: string): string {
   return `max by (namespace, ${labels}) (${gauge})`;
 }
 
-const waiting = once(`arpeggio_queue_messages{${here}, state=~"waiting|held"}`, 'queue, state');
-const workflows = once(`arpeggio_workflows{${here}}`, 'state');
+const waiting = deduplicated(`arpeggio_queue_messages{${here}, state=~"waiting|held"}`, 'queue, state');
+const workflows = deduplicated(`arpeggio_workflows{${here}}`, 'state');
 
 /** A namespace may have hundreds of task names. */
 const ofTopTasks = 'The ten task names with the highest values, whoever sent the tasks.';
@@ -102,7 +102,7 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
     {
       title: 'Dead letters',
       unit: 'short',
-      queries: [[once(`arpeggio_queue_messages{${here}, state="dead"}`, 'queue'), '{{namespace}}/{{queue}}']],
+      queries: [[deduplicated(`arpeggio_queue_messages{${here}, state="dead"}`, 'queue'), '{{namespace}}/{{queue}}']],
     },
     {
       title: 'Memory of Redis, as a share of its maxmemory',
@@ -121,14 +121,14 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
       title: 'Pools at their limit',
       description: '1 while the work asks for more pods than autoscaling.maxReplicas allows.',
       unit: 'short',
-      queries: [[once(`arpeggio_pool_at_limit{${here}}`, 'pool'), '{{namespace}}/{{pool}}']],
+      queries: [[deduplicated(`arpeggio_pool_at_limit{${here}}`, 'pool'), '{{namespace}}/{{pool}}']],
     },
     {
       title: 'Pods',
       unit: 'short',
       queries: [
-        [once(`arpeggio_pool_replicas{${here}, kind="ready"}`, 'pool'), '{{namespace}}/{{pool}} ready'],
-        [once(`arpeggio_pool_replicas{${here}, kind="desired"}`, 'pool'), '{{namespace}}/{{pool}} wanted'],
+        [deduplicated(`arpeggio_pool_replicas{${here}, kind="ready"}`, 'pool'), '{{namespace}}/{{pool}} ready'],
+        [deduplicated(`arpeggio_pool_replicas{${here}, kind="desired"}`, 'pool'), '{{namespace}}/{{pool}} wanted'],
       ],
     },
     {

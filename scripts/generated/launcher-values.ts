@@ -16,10 +16,10 @@ import { joinHeader } from '#core/celery/join-header.ts';
 import * as largeValue from '#core/celery/large-value.ts';
 import { heldOnlyArgument } from '#core/celery/inspection.ts';
 import { celeryReleases, unfitExitCode } from '#core/celery/launcher-terms.ts';
-import { mergedHeader, MOST_MERGED_RESULT_BYTES, uniqueHeader, unsharedAdvice } from '#core/celery/merged-call.ts';
+import { mergedHeader, MAX_MERGED_RESULT_BYTES, uniqueHeader, unsharedAdvice } from '#core/celery/merged-call.ts';
 import * as survivor from '#core/celery/running-survivor.ts';
 import { usualPriorityLists } from '#core/celery/queue-key.ts';
-import { MOST_DEATHS, yieldedHeader } from '#core/celery/redelivery.ts';
+import { MAX_DEATHS, yieldedHeader } from '#core/celery/redelivery.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { copyField } from '#core/celery/result-copy.ts';
 import { appSettings, replacedBy } from '#core/celery/settings/app-settings.ts';
@@ -95,7 +95,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     LEASE_MS,
     KEY_OVERHEAD_BYTES,
     KEY_RULES_VERSION: keyRulesVersions.current,
-    MOST_DEATHS,
+    MOST_DEATHS: MAX_DEATHS,
     KEPT_STARTS,
     CAUSE_WAIT_MS: causeTimes.waitMs,
     UNKNOWN_CAUSE: unknownCause,
@@ -109,7 +109,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     CANVAS_HEADER: canvasHeader,
     UNIQUE_HEADER: uniqueHeader,
     MERGED_HEADER: mergedHeader,
-    MOST_MERGED_RESULT_BYTES,
+    MOST_MERGED_RESULT_BYTES: MAX_MERGED_RESULT_BYTES,
     UNSHARED_ADVICE: unsharedAdvice,
     REPLACED_CALLS_HEADER: survivor.replacedCallsHeader,
     MERGED_INTO_FIELD: survivor.mergedIntoField,
@@ -127,7 +127,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     DEATHS_HEADER: message.deathsHeader,
     YIELDED_HEADER: yieldedHeader,
     LOST_WITH_HEADER: message.lostWithHeader,
-    MOST_DEATHS_HEADER: message.mostDeathsHeader,
+    MOST_DEATHS_HEADER: message.maxDeathsHeader,
     SUSPECT_HEADER: message.suspectHeader,
     NAME_WORKER_HEADER: message.nameWorkerHeader,
     SENT_AGAIN_HEADER: message.sentAgainHeader,

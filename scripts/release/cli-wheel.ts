@@ -27,7 +27,7 @@ export function wheelPlatformOf({ platform, arch }: Pick<NodeJS.Process, 'platfo
   return Object.hasOwn(platformTags, name) ? (name as WheelPlatform) : 'any';
 }
 
-const mostBytesOnPyPi = 100_000_000;
+const maxPyPiFileBytes = 100_000_000;
 
 export interface WheelOrder {
   /** The output folder. */
@@ -72,8 +72,8 @@ export async function makeCliWheel({ target, npmFolder, platform }: WheelOrder):
     ]),
   ];
   const wheel = await zipOf([...files, recordOf(files, `${name}.dist-info/RECORD`)]);
-  if (wheel.length > mostBytesOnPyPi)
-    throw new Error(`the wheel for ${platform} has ${wheel.length} bytes, and PyPI takes ${mostBytesOnPyPi}`);
+  if (wheel.length > maxPyPiFileBytes)
+    throw new Error(`the wheel for ${platform} has ${wheel.length} bytes, and PyPI takes ${maxPyPiFileBytes}`);
   const path = join(target, `${name}-${tag}.whl`);
   writeFileSync(path, wheel);
   return path;

@@ -49,7 +49,7 @@ test('an answer without end breaks the connection, and is not gathered', async (
     address: at(port),
     name: 't',
     commandTimeoutMs: 60_000,
-    mostReplyBytes: 4 * mib,
+    maxReplyBytes: 4 * mib,
   });
   await expect(client.ping()).rejects.toThrow();
   expect(sent()).toBeLessThan(40 * mib);
@@ -62,7 +62,7 @@ test('many answers, each within the bound, are as many as one likes', async () =
     address: at(port),
     name: 't',
     commandTimeoutMs: 60_000,
-    mostReplyBytes: 4 * mib,
+    maxReplyBytes: 4 * mib,
   });
   const text = 'x'.repeat(3 * mib);
   await client.set('k', text);
@@ -79,7 +79,7 @@ test('short answers, one after the other, do not add up', async () => {
     address: at(port),
     name: 't',
     commandTimeoutMs: 60_000,
-    mostReplyBytes: 64 * 1024,
+    maxReplyBytes: 64 * 1024,
   });
   await client.set('k', 'x'.repeat(1024));
   for (let i = 0; i < 200; i += 1) expect(await client.get('k')).toHaveLength(1024);
@@ -87,7 +87,7 @@ test('short answers, one after the other, do not add up', async () => {
 
 test('a queue with more than one answer may hold is no reason to break the connection', async () => {
   const port = Number(new URL(redis.url()).port);
-  const bounds = { commandTimeoutMs: 60_000, mostReplyBytes: limits.replyBytes };
+  const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: limits.replyBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });
   const speaker = redis.client();
   const message = `{"id": "there", "body": "${'x'.repeat(2 * mib)}"}`;
@@ -102,7 +102,7 @@ test('a queue with more than one answer may hold is no reason to break the conne
 
 test('however large the messages are that workers have, each answer about them is short enough', async () => {
   const port = Number(new URL(redis.url()).port);
-  const bounds = { commandTimeoutMs: 60_000, mostReplyBytes: 2 * limits.fetchedBytes };
+  const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: 2 * limits.fetchedBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });
   const held = Array.from({ length: 4 }, (_, i) => `arp:gone.1:held:${i}`);
   for (const [index, tag] of held.entries()) {
@@ -118,7 +118,7 @@ test('however large the messages are that workers have, each answer about them i
 
 test('however much workers have to tell, each answer about it is short enough', async () => {
   const port = Number(new URL(redis.url()).port);
-  const bounds = { commandTimeoutMs: 60_000, mostReplyBytes: 2 * limits.fetchedBytes };
+  const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: 2 * limits.fetchedBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });
   const scheduled = [{ request: { id: 'later', args: ['x'.repeat(3 * mib)] } }];
   const answers: Readonly<Record<string, unknown>> = { active: [], query_task: {}, scheduled, stats: { uptime: 1 } };
@@ -137,7 +137,7 @@ test('however much workers have to tell, each answer about it is short enough', 
 
 test('however large the messages are that lie where no Celery worker looks, they are moved', async () => {
   const port = Number(new URL(redis.url()).port);
-  const bounds = { commandTimeoutMs: 60_000, mostReplyBytes: 2 * limits.fetchedBytes };
+  const bounds = { commandTimeoutMs: 60_000, maxReplyBytes: 2 * limits.fetchedBytes };
   const client = await connectRedis({ address: at(port), name: 't', ...bounds });
   const ids = Array.from({ length: 7 }, (_, index) => `m${index}`);
   for (const id of ids) {
@@ -153,7 +153,7 @@ test('however large the messages are that lie where no Celery worker looks, they
 
 test('who listens is cut off by a message that is too long, and hears again what is not', async () => {
   const port = Number(new URL(redis.url()).port);
-  const listener = openRedis({ address: at(port), name: 't', mostReplyBytes: 4 * mib });
+  const listener = openRedis({ address: at(port), name: 't', maxReplyBytes: 4 * mib });
   const heard: number[] = [];
   let times = 0;
   listener.on('pmessage', (_pattern, _channel, text: string) => heard.push(text.length));

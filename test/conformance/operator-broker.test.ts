@@ -16,7 +16,7 @@ describe('the operator on Redis', () => {
       canWeighForCelery: true,
       mayDropWaiting: false,
       servesHighestFirst: false,
-      mostHeaderBytes: 1024 * 1024,
+      maxHeaderBytes: 1024 * 1024,
     },
   });
 });

@@ -83,7 +83,7 @@ test('the messages of a pod that is gone are at the front of their queue again, 
   expect(await broker.find('celery', new Set(['one']))).toEqual(new Set(['one']));
   expect(await broker.heldIds('pod-a')).toEqual(['one']);
   const held = { text: (await broker.heldMessage('pod-a', 'one')) ?? '', isCut: false };
-  expect(factsOf(held, { mostCharacters: 99 })).toMatchObject({ task: 'wait', id: 'one', kwargs: '{}' });
+  expect(factsOf(held, { maxCharacters: 99 })).toMatchObject({ task: 'wait', id: 'one', kwargs: '{}' });
   expect(await broker.heldMessage('pod-b', 'one')).toBeUndefined();
   expect(await broker.retire('pod-a', 'Stopped')).toBe(1);
   const [next, first] = await client.lrange('celery', 0, -1);

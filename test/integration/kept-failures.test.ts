@@ -63,7 +63,7 @@ async function labOn(runtime: Runtime, isRabbit: boolean) {
     const found = [];
     for await (const { entry } of dead.read())
       found.push({
-        ...showDeadLetter(entry, { namespace: 'shop', queue }, { mostCharacters: 100 }).object,
+        ...showDeadLetter(entry, { namespace: 'shop', queue }, { maxCharacters: 100 }).object,
         mark: entry.mark,
       });
     return found;

@@ -103,7 +103,7 @@ test('the task of a gone pod runs in another one, once the operator has closed t
   expect((await read('pod-a', 'pod-b')).taken).toEqual([{ podUid: 'pod-a', incarnation: 1, queue, count: 1 }]);
   expect(await broker.heldIds('pod-a')).toEqual(['one']);
   const held = { text: (await broker.heldMessage('pod-a', 'one')) ?? '', isCut: false };
-  expect(factsOf(held, { mostCharacters: 99 })).toMatchObject({ task: 'wait', id: 'one', kwargs: '{}' });
+  expect(factsOf(held, { maxCharacters: 99 })).toMatchObject({ task: 'wait', id: 'one', kwargs: '{}' });
   expect(await broker.heldMessage('pod-b', 'one')).toBeUndefined();
   expect(await broker.retire('pod-a', 'Stopped')).toBe(1);
   await until(async () => expect(await begun()).toEqual(['one', 'one']));

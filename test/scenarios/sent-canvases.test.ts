@@ -63,7 +63,7 @@ describe('headers', () => {
     const text = runMessage(sig('a', [], { options: { headers: { one: 'x'.repeat(60) } } }), {
       headers: json({ two: 'x'.repeat(60) }),
     });
-    expect(readCanvas(text, { ...canvasFacts, mostHeaderBytes: 100 })).toHaveProperty(
+    expect(readCanvas(text, { ...canvasFacts, maxHeaderBytes: 100 })).toHaveProperty(
       'end.exception.messageText',
       expect.stringContaining('canvas has more than 100 bytes of headers'),
     );

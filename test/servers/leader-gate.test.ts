@@ -10,9 +10,9 @@ import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/
 
 const silent: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const unavailable = { status: 503, body: '{"kind":"Status","code":503,"reason":"ServiceUnavailable"}' };
-const { durationSeconds, renewEveryMs, renewWithinMs, retryEveryMs } = leaseTimes;
+const { durationSeconds, renewIntervalMs, renewWithinMs, retryIntervalMs } = leaseTimes;
 /** A contender looks so often at the latest. */
-const lookMs = retryEveryMs * 1.2;
+const lookMs = retryIntervalMs * 1.2;
 
 let cluster: BorrowedCluster;
 let time: ApiTime;
@@ -121,9 +121,9 @@ describe('the lease', () => {
   test('passes to another when its holder is cut off, which ends by itself a little later', async () => {
     const [first, second] = [await contend('cut-off'), await contend('cut-off')];
     first.api.fail(() => unavailable);
-    await time.pass(durationSeconds * 1_000 - renewEveryMs);
+    await time.pass(durationSeconds * 1_000 - renewIntervalMs);
     expect(leading(first, second)).toEqual([true, false]);
-    await time.pass(renewEveryMs + 2 * lookMs);
+    await time.pass(renewIntervalMs + 2 * lookMs);
     expect(second.isLeading()).toBe(true);
     await time.pass(renewWithinMs - durationSeconds * 1_000);
     expect(leading(first, second)).toEqual([false, true]);
@@ -138,7 +138,7 @@ describe('the lease', () => {
     await time.pass(durationSeconds * 1_000 + 2 * lookMs);
     expect(second.isLeading()).toBe(true);
     first.api.fail(undefined);
-    await time.pass(renewEveryMs + 100);
+    await time.pass(renewIntervalMs + 100);
     expect(leading(first, second)).toEqual([false, true]);
   });
 
@@ -146,7 +146,7 @@ describe('the lease', () => {
     const both = [await contend('away'), await contend('away')] as const;
     for (const { api } of both) api.fail(() => unavailable);
     const seen = new Set<string>();
-    await time.pass(renewWithinMs - renewEveryMs * 2, () => seen.add(leading(...both).join()));
+    await time.pass(renewWithinMs - renewIntervalMs * 2, () => seen.add(leading(...both).join()));
     for (const { api } of both) api.fail(undefined);
     await time.pass(10_000, () => seen.add(leading(...both).join()));
     expect([...seen]).toEqual(['true,false']);
@@ -156,7 +156,7 @@ describe('the lease', () => {
     const only = await contend('short');
     let terms = 1;
     only.api.fail(() => unavailable);
-    await time.pass(renewEveryMs * 1.5);
+    await time.pass(renewIntervalMs * 1.5);
     expect(only.api.asked.length).toBeGreaterThan(2);
     only.api.fail(undefined);
     await time.pass(10_000, () => (terms += Number(!only.isLeading())));

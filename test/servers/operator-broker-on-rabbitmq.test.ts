@@ -18,7 +18,7 @@ describe('the operator on RabbitMQ', () => {
       canWeighForCelery: false,
       mayDropWaiting: true,
       servesHighestFirst: true,
-      mostHeaderBytes: 32 * 1024,
+      maxHeaderBytes: 32 * 1024,
     },
   });
 });

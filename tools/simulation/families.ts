@@ -46,7 +46,7 @@ function withPool(canvases: readonly Canvas[], change: (pool: PoolSwarm) => Pool
   const swarm = (drawn: Swarm): Swarm => ({
     ...drawn,
     ...{ deletes: 0, cancels: 0, deadlines: 0, suspends: 0, faultsEndMs: 1_000, taskMs: 3_000, hasLease: false },
-    pool: drawn.pool && change({ ...drawn.pool, ...plain, weights: undefined, pollEveryMs: 1_000 }),
+    pool: drawn.pool && change({ ...drawn.pool, ...plain, weights: undefined, pollIntervalMs: 1_000 }),
   });
   return { pools: true, canvases, swarm };
 }

@@ -6,7 +6,7 @@ import { newEvent, ownIdent, type CeleryEvent } from '#core/celery/event.ts';
 import { TaskTally } from '../runtime/task-tally.ts';
 
 /** The same interval as Celery's workers. Monitors consider a worker dead after twice this time without a heartbeat. */
-const EVERY_SECONDS = 2;
+const HEARTBEAT_INTERVAL_SECONDS = 2;
 
 /** The contents of the events. `clock` and `tally` are shared memory that the main thread writes. */
 export interface HeartData {
@@ -44,7 +44,7 @@ export class Heart {
     this.#isSending = true;
     const { hostname, version } = this.#data;
     const { active, processed } = this.#tally;
-    const fields = { freq: EVERY_SECONDS, active, processed, loadavg: loadavg().map(twoDigits) };
+    const fields = { freq: HEARTBEAT_INTERVAL_SECONDS, active, processed, loadavg: loadavg().map(twoDigits) };
     const software = { sw_ident: ownIdent, sw_ver: version, sw_sys: type() };
     const source = { hostname, pid: process.pid, logicalClock: this.#clock, nowMs: Date.now };
     // The account may lack the permission, or the connection may be down. The worker works without events.

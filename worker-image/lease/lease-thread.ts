@@ -12,7 +12,7 @@ import { TaskTally } from '../runtime/task-tally.ts';
 import { Heart } from './heart.ts';
 import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-message.ts';
 
-const RENEW_EVERY_MS = 2_000;
+const RENEW_INTERVAL_MS = 2_000;
 
 const port = parentPort;
 if (port === null) throw new Error('lease-thread is started by the worker, not by itself');
@@ -60,7 +60,7 @@ function tick(): void {
 
 await renew();
 post({ kind: 'Begun' });
-const timer = setInterval(tick, RENEW_EVERY_MS);
+const timer = setInterval(tick, RENEW_INTERVAL_MS);
 
 function trackInFlight(message: ToLeaseThread): void {
   if (message.kind === 'Held') {

@@ -7,7 +7,7 @@ import { printTaker } from '../tasks/context.ts';
 type Within = 'Worker' | 'Thread' | 'Process';
 
 /** One more than is stored, so that truncation is detected. */
-const most = logLimits.attemptBytes + 1;
+const maxLength = logLimits.attemptBytes + 1;
 
 /**
  * Passes what a task's code writes in this thread to its call. Node would send the output of a task thread to the main
@@ -43,6 +43,6 @@ function sent(chunk: unknown, within: Within): string | undefined {
 }
 
 function endOf(chunk: unknown): string {
-  if (typeof chunk === 'string') return chunk.slice(-most);
-  return chunk instanceof Uint8Array ? Buffer.from(chunk.subarray(-most)).toString() : '';
+  if (typeof chunk === 'string') return chunk.slice(-maxLength);
+  return chunk instanceof Uint8Array ? Buffer.from(chunk.subarray(-maxLength)).toString() : '';
 }

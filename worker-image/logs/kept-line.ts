@@ -2,11 +2,11 @@
 import type { LogLevel } from '../tasks/call.ts';
 
 const levels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'];
-const least = levels.indexOf(process.env['ARPEGGIO_LOG_LEVEL']?.toLowerCase() ?? 'info');
+const minLevel = levels.indexOf(process.env['ARPEGGIO_LOG_LEVEL']?.toLowerCase() ?? 'info');
 
 /** Returns '' below the worker's log level: what the pod does not log is not stored either. */
 export function formatLogLine(level: LogLevel, message: unknown, fields: object | null): string {
-  if (levels.indexOf(level) < least) return '';
+  if (levels.indexOf(level) < minLevel) return '';
   let line = `${new Date().toISOString()} ${level} ${typeof message === 'string' ? message : textOf(message)}`;
   // As in the log of the pod, an error shows its stack only in the field `err`.
   for (const [key, value] of Object.entries(fields ?? {}))

@@ -1,7 +1,7 @@
 import { cutBefore } from '#core/base/cut-text.ts';
 import { logLimits, type KeptLog } from '#core/logs/kept-log.ts';
 
-const most = logLimits.attemptBytes;
+const maxBytes = logLimits.attemptBytes;
 
 /** A bounded buffer that retains the last bytes of one task attempt's log output. */
 export class LogTail {
@@ -10,13 +10,13 @@ export class LogTail {
   add(text: string): void {
     this.#text += text;
     // Slightly more than fits is retained, so that `read` detects the truncation.
-    if (this.#text.length > 2 * most) this.#text = cutBefore(this.#text, most + 2);
+    if (this.#text.length > 2 * maxBytes) this.#text = cutBefore(this.#text, maxBytes + 2);
   }
 
   read(): Pick<KeptLog, 'text' | 'isCut'> {
     const bytes = Buffer.from(this.#text);
-    if (bytes.length <= most) return { text: bytes.toString(), isCut: false };
+    if (bytes.length <= maxBytes) return { text: bytes.toString(), isCut: false };
     // The cut may fall within a character.
-    return { text: bytes.toString('utf8', bytes.length - most).replace(/^\uFFFD+/, ''), isCut: true };
+    return { text: bytes.toString('utf8', bytes.length - maxBytes).replace(/^\uFFFD+/, ''), isCut: true };
   }
 }

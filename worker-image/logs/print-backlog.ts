@@ -1,7 +1,7 @@
 // Backpressure for the output of task threads: blocks a thread that prints faster than the main thread can write.
 
 /** In characters. */
-const MOST = 2 ** 22;
+const MAX_BACKLOG = 2 ** 22;
 /** The size of a message in addition to its text. */
 const PER_MESSAGE = 256;
 
@@ -20,13 +20,13 @@ export class PrintBacklog {
 
   /** Called in the task thread, before it sends the text. */
   add(text: string): void {
-    for (let now = Atomics.load(this.#count, 0); now > MOST; now = Atomics.load(this.#count, 0))
+    for (let now = Atomics.load(this.#count, 0); now > MAX_BACKLOG; now = Atomics.load(this.#count, 0))
       Atomics.wait(this.#count, 0, now);
     Atomics.add(this.#count, 0, text.length + PER_MESSAGE);
   }
 
   /** Called in the main thread. */
   remove(text: string): void {
-    if (Atomics.sub(this.#count, 0, text.length + PER_MESSAGE) > MOST) Atomics.notify(this.#count, 0);
+    if (Atomics.sub(this.#count, 0, text.length + PER_MESSAGE) > MAX_BACKLOG) Atomics.notify(this.#count, 0);
   }
 }

@@ -9,17 +9,17 @@ const FREE_WITHIN_MS = 60_000;
  */
 export class BlockedThreads {
   readonly #log: Pick<WorkerLog, 'warn'> | undefined;
-  readonly #most: number;
+  readonly #maxBlocked: number;
   readonly #timers = new Map<ThreadSlot, NodeJS.Timeout>();
 
   constructor({ log, most }: { readonly log: Pick<WorkerLog, 'warn'> | undefined; readonly most: number }) {
     this.#log = log;
-    this.#most = most;
+    this.#maxBlocked = most;
   }
 
   /** Whether no further thread should be started. Otherwise each task that blocks its thread would add another. */
   get isFull(): boolean {
-    return this.#timers.size >= this.#most;
+    return this.#timers.size >= this.#maxBlocked;
   }
 
   get size(): number {

@@ -3,13 +3,13 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import { delayedBounds } from './delayed.ts';
 
 /** Maximum number of messages in one claim. */
-export const MOST_A_CLAIM = 500;
+export const MAX_CLAIM_SIZE = 500;
 
 /**
  * The size of the next claim, assuming messages of the same average length as these. It keeps a claim from bringing
  * more text than `delayedBounds` allows.
  */
-export function mostLike(deliveries: readonly Delivery[]): number {
+export function claimSizeFor(deliveries: readonly Delivery[]): number {
   const length = deliveries.reduce((sum, { text }) => sum + text.length, 0) / deliveries.length;
-  return Math.min(Math.max(Math.floor(delayedBounds.mostText / length), 1), MOST_A_CLAIM);
+  return Math.min(Math.max(Math.floor(delayedBounds.maxTextLength / length), 1), MAX_CLAIM_SIZE);
 }

@@ -22,11 +22,11 @@ export interface DelayedBounds {
   /** Maximum number of waiting messages. */
   readonly most: number;
   /** Maximum number of characters in all their texts together. */
-  readonly mostText: number;
+  readonly maxTextLength: number;
 }
 
 /** Small enough for the memory of the smallest pod. */
-export const delayedBounds: DelayedBounds = { most: 10_000, mostText: 32 * 1024 * 1024 };
+export const delayedBounds: DelayedBounds = { most: 10_000, maxTextLength: 32 * 1024 * 1024 };
 
 export class Delayed {
   readonly #bounds: DelayedBounds;
@@ -51,10 +51,10 @@ export class Delayed {
    * Holds a message and calls `call` when it is due. Returns the messages that no longer fit, which are those due last.
    */
   hold(due: Due, call: (delivery: Delivery) => void): readonly Delivery[] {
-    const { most, mostText } = this.#bounds;
-    const isOver = (): boolean => this.#entries.size > most || this.#text > mostText;
+    const { most, maxTextLength } = this.#bounds;
+    const isOver = (): boolean => this.#entries.size > most || this.#text > maxTextLength;
     const wouldBe = this.#text + due.delivery.text.length;
-    if ((this.#entries.size >= most || wouldBe > mostText) && due.dueMs >= this.#lastDueMs && this.#entries.size > 0)
+    if ((this.#entries.size >= most || wouldBe > maxTextLength) && due.dueMs >= this.#lastDueMs && this.#entries.size > 0)
       return [due.delivery];
     const entry = { ...due, stop: due.limitedTask === undefined ? this.#timer(due, call) : () => undefined };
     this.#entries.set(due.delivery.tag, entry);

@@ -8,7 +8,7 @@ const ENDED_WITHIN_MS = 5_000;
  * The size of Node's thread pool for all asynchronous native calls of the process. If all of those are stuck, no task
  * can read a file.
  */
-const MOST_STUCK = 4;
+const MAX_STUCK_THREADS = 4;
 
 export interface EndingOptions {
   readonly log: Pick<WorkerLog, 'warn'> | undefined;
@@ -52,7 +52,7 @@ export class EndingThreads {
         this.#stuck += 1;
         log?.warn({ task, threads: this.#stuck }, 'a thread cannot be ended before its call into native code returns');
         resolve();
-        if (this.#stuck >= MOST_STUCK) onClogged?.();
+        if (this.#stuck >= MAX_STUCK_THREADS) onClogged?.();
       }, ENDED_WITHIN_MS);
       void worker.terminate().finally(() => {
         clearTimeout(timer);

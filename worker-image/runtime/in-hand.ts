@@ -65,7 +65,7 @@ export class InHand {
    * The suspects among the messages: tasks that may be the reason for a worker's death. Maps the tag of each to the
    * number of tasks that may run while it runs, itself included.
    */
-  readonly #atOnce = new Map<string, number>();
+  readonly #suspectLimits = new Map<string, number>();
   /**
    * True once the drain time is over. Tasks that end from then on were killed by this worker, so they have no outcome.
    */
@@ -94,8 +94,8 @@ export class InHand {
   }
 
   /** How many tasks may run at once because of suspects; `Infinity` when there are none. */
-  get atOnce(): number {
-    return this.#atOnce.size === 0 ? Infinity : Math.min(...this.#atOnce.values());
+  get concurrencyLimit(): number {
+    return this.#suspectLimits.size === 0 ? Infinity : Math.min(...this.#suspectLimits.values());
   }
 
   /** Handles a message, then releases it. */
@@ -140,7 +140,7 @@ export class InHand {
     const { ports } = this.#options;
     this.#busy += 1;
     if (delivery.suspicion !== undefined) {
-      this.#atOnce.set(delivery.tag, delivery.suspicion.atOnce);
+      this.#suspectLimits.set(delivery.tag, delivery.suspicion.atOnce);
       this.#reportCapacity();
     }
     try {
@@ -154,7 +154,7 @@ export class InHand {
 
   /** Reports how many tasks may run beside suspects. The autoscaler must not count capacity that has to stay unused. */
   #reportCapacity(): void {
-    this.#options.ports.lease.reportCapacity?.(this.#atOnce.size === 0 ? undefined : this.atOnce);
+    this.#options.ports.lease.reportCapacity?.(this.#suspectLimits.size === 0 ? undefined : this.concurrencyLimit);
   }
 
   #release(delivery: Delivery): void {
@@ -162,7 +162,7 @@ export class InHand {
     this.#attemptEvents?.ended(delivery);
     const { ports, runs, onRelease } = this.#options;
     this.#busy -= 1;
-    if (this.#atOnce.delete(tag)) this.#reportCapacity();
+    if (this.#suspectLimits.delete(tag)) this.#reportCapacity();
     runs.takeLost(tag);
     ports.lease.released([tag]);
     onRelease();

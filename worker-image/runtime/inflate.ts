@@ -9,7 +9,7 @@ import { decompressedText } from '#io/compression/decompress.ts';
 const inflate: Inflate = (type, body) => decompressedText(type, Buffer.from(body, 'base64'));
 
 /** The length of a body of `limits.messageBytes` in base64, plus some headers. */
-const mostCharacters = (limits.messageBytes / 3) * 4 + 64 * 1024;
+const maxCharacters = (limits.messageBytes / 3) * 4 + 64 * 1024;
 /** Every message of a Workflow has this header, even when its task resends it. Headers come after the body. */
 const ofWorkflow = `"${keyHeader}":`;
 
@@ -18,9 +18,9 @@ const ofWorkflow = `"${keyHeader}":`;
  * seconds. Messages of Workflows are exempt: the operator's administrator sets the limit for them.
  */
 export function decodeMessage(text: string): ReturnType<typeof decodeTaskMessage> {
-  if (text.length <= mostCharacters || text.includes(ofWorkflow, text.length - 64 * 1024)) {
+  if (text.length <= maxCharacters || text.includes(ofWorkflow, text.length - 64 * 1024)) {
     return decodeTaskMessage(text, inflate);
   }
-  const most = `more than the ${limits.messageBytes / 1024 ** 2} MiB that a worker reads`;
-  return malformed('TooLarge', `the message has ${text.length} characters, ${most}: pass the address of large things`);
+  const limitText = `more than the ${limits.messageBytes / 1024 ** 2} MiB that a worker reads`;
+  return malformed('TooLarge', `the message has ${text.length} characters, ${limitText}: pass the address of large things`);
 }

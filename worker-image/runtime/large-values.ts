@@ -33,7 +33,7 @@ const storeAgainMs = [250, 1_000, 4_000, 15_000, 40_000, 60_000, 60_000, 60_000,
 /** A value that cannot be fetched in half a minute fails the task that needs it, before that has started. */
 const fetchAgainMs = [250, 1_000, 4_000, 10_000, 15_000];
 /** A refusal may come from a server that is just starting, so it is retried, but not for long. */
-const mostRefusals = 3;
+const maxRefusals = 3;
 
 export interface LargeValuesPorts extends Pick<WorkerClock, 'after'> {
   /** Absent if the connection names no value store. */
@@ -170,7 +170,7 @@ export class LargeValues {
       } catch (error) {
         refusals += error instanceof ValueStoreFailure && error.isRefusal ? 1 : 0;
         const waitMs = pausesMs[tries];
-        if (waitMs === undefined || refusals >= mostRefusals) throw error;
+        if (waitMs === undefined || refusals >= maxRefusals) throw error;
         this.#ports.log.warn({ error: (error as Error).message }, 'the value store did not do its part; trying again');
         await pause(this.#ports, waitMs);
       }
@@ -193,8 +193,8 @@ function hasFollowers({ embed }: TaskMessage): boolean {
 }
 
 function tooLarge(bytes: number): string {
-  const most = `a task can have ${limits.largeValueBytes / 1024 ** 2} MiB`;
-  return `its result: ${bytes} bytes or more, and ${most}; store larger things yourself, and return their address`;
+  const limitText = `a task can have ${limits.largeValueBytes / 1024 ** 2} MiB`;
+  return `its result: ${bytes} bytes or more, and ${limitText}; store larger things yourself, and return their address`;
 }
 
 function runOf({ headers }: TaskMessage): string {

@@ -8,7 +8,7 @@ import type { LeftError } from '../tasks/left-error.ts';
 import { ownFrames } from '../tasks/own-frames.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
-const mostFrames = 8;
+const maxFrames = 8;
 /** A stack frame, which ends with a position in a file. A line of an error's message may also begin with `at`. */
 const frameLine = /^\s+at .*:\d+:\d+\)?$/;
 
@@ -83,6 +83,6 @@ function tellingOf(outcome: Outcome): Telling | undefined {
 
 function thrown({ exception, traceback }: Raised): object {
   const frames = (traceback ?? '').split('\n').filter((line) => frameLine.test(line));
-  const own = ownFrames(frames).slice(0, mostFrames);
+  const own = ownFrames(frames).slice(0, maxFrames);
   return { type: exception.type, at: own.map((frame) => frame.trim().slice('at '.length)) };
 }

@@ -13,7 +13,7 @@ import type { WorkerClock } from './worker-clock.ts';
 /** How often messages that cannot start here soon are requeued, so that other workers can take them. */
 const REQUEUE_INTERVAL_MS = 10_000;
 /** Maximum number of a task's messages that are requeued at once. */
-const MOST_SHARED = 1_000;
+const REQUEUE_BATCH_SIZE = 1_000;
 
 export interface RateLimitsOptions {
   readonly tasks: TaskInfos;
@@ -135,7 +135,7 @@ export class RateLimits {
       if (waiting.length > 0) this.#scheduleRequeue();
       const late = waiting.flatMap(([task, { everyMs }]) => {
         const soon = Math.ceil(REQUEUE_INTERVAL_MS / everyMs) + 1;
-        return delayed.takeLimited(task, Math.max(soon, delayed.countLimited(task) - MOST_SHARED));
+        return delayed.takeLimited(task, Math.max(soon, delayed.countLimited(task) - REQUEUE_BATCH_SIZE));
       });
       handBack(late);
     });

@@ -4,8 +4,8 @@
 import { msOf } from '#core/base/iso-date.ts';
 import { carrierTask } from '#core/celery/carrier.ts';
 import type { DecodeError } from '#core/celery/decode-error.ts';
-import { lossesOf, MOST_DEATHS } from '#core/celery/redelivery.ts';
-import { mostDeathsHeader, onLostHeader, type TaskMessage } from '#core/celery/task-message.ts';
+import { lossesOf, MAX_DEATHS } from '#core/celery/redelivery.ts';
+import { maxDeathsHeader, onLostHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { mappedTask } from '#core/celery/map-call.ts';
 import { unknownSinceMs } from '#core/celery/unknown-since.ts';
 import { mergedEndOf } from '#core/execution/merged-outcome.ts';
@@ -23,7 +23,7 @@ import { withTaskDefaults } from './task-defaults.ts';
  * How long a message waits for workers that know its task. It equals the default progress deadline of a Deployment's
  * rollout.
  */
-const MOST_UNKNOWN_MS = 10 * 60_000;
+const MAX_UNKNOWN_TASK_MS = 10 * 60_000;
 
 /** What to do with a claimed message. */
 export type Received =
@@ -85,9 +85,9 @@ function lostBefore(message: TaskMessage): Outcome | undefined {
   if (wasCutOff && message.headers.has(onLostHeader)) {
     return { kind: 'Lost', message: 'the worker that had it before was lost, and retry.onLost is Fail' };
   }
-  const isTriedElsewhere = message.headers.has(mostDeathsHeader);
-  const most = isTriedElsewhere ? Number(message.headers.get(mostDeathsHeader)) : MOST_DEATHS;
-  return deaths >= most ? { kind: 'Poisonous', deaths, isTriedElsewhere } : undefined;
+  const isTriedElsewhere = message.headers.has(maxDeathsHeader);
+  const maxDeaths = isTriedElsewhere ? Number(message.headers.get(maxDeathsHeader)) : MAX_DEATHS;
+  return deaths >= maxDeaths ? { kind: 'Poisonous', deaths, isTriedElsewhere } : undefined;
 }
 
 function dueNow(message: TaskMessage, around: Surroundings): Received {
@@ -108,7 +108,7 @@ function dueNow(message: TaskMessage, around: Surroundings): Received {
  */
 function unknown(message: TaskMessage, called: string, { nowMs, placeOf }: Surroundings): Received {
   const forMs = nowMs - (unknownSinceMs(message) ?? nowMs);
-  const availability = forMs > MOST_UNKNOWN_MS ? 'Nowhere' : (placeOf ?? nowhere)(called);
+  const availability = forMs > MAX_UNKNOWN_TASK_MS ? 'Nowhere' : (placeOf ?? nowhere)(called);
   if (availability === undefined) return { todo: 'Wait', message, delayMs: Math.min(Math.max(forMs / 8, 250), 2_000) };
   if (availability === 'Elsewhere') return { todo: 'PassOn', message };
   // A map runs anyway: it fails by itself, with an error that names the unknown task.

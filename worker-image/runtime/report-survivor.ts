@@ -12,7 +12,7 @@ import { pause } from './worker-clock.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
 /** The longest time for which the report may delay the primary's own result. */
-const MOST_MS = 10_000;
+const REPORT_TIMEOUT_MS = 10_000;
 const AGAIN_MS = [100, 500, 1_500];
 
 type ReportPorts = Pick<WorkerPorts, 'consumer' | 'results' | 'log' | 'after'>;
@@ -48,7 +48,7 @@ type MakeOutcome = () => Promise<MergedOutcome | undefined>;
 
 async function report(call: AwaitingCall, makeOutcome: MakeOutcome, ports: ReportPorts): Promise<void> {
   const late = Promise.withResolvers<string>();
-  const stop = ports.after(MOST_MS, () => late.resolve('the broker has not answered'));
+  const stop = ports.after(REPORT_TIMEOUT_MS, () => late.resolve('the broker has not answered'));
   const error = await Promise.race([errorOfReport(call, makeOutcome, ports), late.promise]);
   stop();
   if (error === undefined) return;

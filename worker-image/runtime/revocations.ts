@@ -1,7 +1,7 @@
 // The worker's in-memory set of revoked task ids, limited in size and age as in Celery.
 
 /** Celery's workers remember the same number of revoked ids, for the same time. */
-const MOST = 50_000;
+const MAX_REVOKED_IDS = 50_000;
 const FOR_MS = 3 * 3_600_000;
 
 export class Revocations {
@@ -28,7 +28,7 @@ export class Revocations {
 
   #forget(nowMs: number): void {
     for (const [id, untilMs] of this.#until) {
-      if (untilMs > nowMs && this.#until.size <= MOST) return;
+      if (untilMs > nowMs && this.#until.size <= MAX_REVOKED_IDS) return;
       this.#until.delete(id);
     }
   }

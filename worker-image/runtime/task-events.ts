@@ -11,8 +11,8 @@ import type { Received } from './receive.ts';
 import type { PublishEvents, WorkerLog } from './worker-ports.ts';
 
 /** Maximum number of events in one message, and of those that wait while a message is being sent. */
-const MOST_AT_ONCE = 200;
-const MOST_WAITING = 20_000;
+const BATCH_SIZE = 200;
+const MAX_QUEUED_EVENTS = 20_000;
 
 export interface TaskEventsOptions extends EventSource {
   /** Absent where nobody can subscribe. */
@@ -74,7 +74,7 @@ export class TaskEvents {
   }
 
   #send([type, fields]: TaskEvent): void {
-    if (this.#waiting.length >= MOST_WAITING) return;
+    if (this.#waiting.length >= MAX_QUEUED_EVENTS) return;
     this.#waiting.push(newEvent(type, fields, this.#options));
     if (this.#isSending) return;
     this.#isSending = true;
@@ -84,7 +84,7 @@ export class TaskEvents {
   async #publishWaiting(): Promise<void> {
     const { publish, log } = this.#options;
     try {
-      while (this.#waiting.length > 0) await publish?.(this.#waiting.splice(0, MOST_AT_ONCE));
+      while (this.#waiting.length > 0) await publish?.(this.#waiting.splice(0, BATCH_SIZE));
     } catch (error) {
       this.#waiting = [];
       if (error instanceof BrokerUnavailable && error.isForbidden) {

@@ -6,7 +6,7 @@ import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { referenceArgumentsHeader } from '#core/celery/large-value.ts';
 import { decodeMapCall } from '#core/celery/map-call.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
-import { mostDeathsHeader, type TaskMessage } from '#core/celery/task-message.ts';
+import { maxDeathsHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { formatLogLine } from '../logs/kept-line.ts';
@@ -230,7 +230,7 @@ export class TaskRuns {
  * try it next, as after the death of a whole worker. Otherwise it would only be lost here again.
  */
 function escalated(message: TaskMessage, outcome: Outcome): Outcome {
-  if (outcome.kind !== 'Lost' || outcome.isOutOfMemory !== true || !message.headers.has(mostDeathsHeader))
+  if (outcome.kind !== 'Lost' || outcome.isOutOfMemory !== true || !message.headers.has(maxDeathsHeader))
     return outcome;
   const { cause = 'out of memory (the heap limit of its thread)' } = outcome;
   return { kind: 'Poisonous', deaths: 1, cause, isTriedElsewhere: true };

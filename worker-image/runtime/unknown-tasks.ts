@@ -16,7 +16,7 @@ export interface UnknownTasksPorts extends Pick<WorkerClock, 'nowMs'> {
  * no operator, or one that is too old to reply.
  */
 const PATIENCE_MS = 15_000;
-const MOST_QUESTIONS = 1_000;
+const MAX_QUERIES = 1_000;
 
 interface Question {
   isOnItsWay: boolean;
@@ -57,7 +57,7 @@ export class UnknownTasks {
     const key = `${queue}\n${task}`;
     const known = this.#questions.get(key);
     if (known !== undefined) return known;
-    if (this.#questions.size >= MOST_QUESTIONS) this.#questions.clear();
+    if (this.#questions.size >= MAX_QUERIES) this.#questions.clear();
     const question: Question = { isOnItsWay: false };
     this.#questions.set(key, question);
     return question;

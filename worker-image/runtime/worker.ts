@@ -7,7 +7,7 @@ import type { ControlledWorker, TimeLimits } from '../control/controlled-worker.
 import { obeyControl } from '../control/obey-control.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { TaskInfos } from './call-runner.ts';
-import { MOST_A_CLAIM, mostLike } from './claim-size.ts';
+import { MAX_CLAIM_SIZE, claimSizeFor } from './claim-size.ts';
 import { Delayed, delayedBounds } from './delayed.ts';
 import { EarlyMessages, type Early } from './early-messages.ts';
 import { handBack } from './hand-back.ts';
@@ -193,7 +193,7 @@ export class TaskWorker implements ControlledWorker {
 
   async #claim(free: number): Promise<void> {
     const { consumer } = this.#ports;
-    const deliveries = await consumer.claim(Math.min(Math.max(free, this.#reach), MOST_A_CLAIM), this.busy);
+    const deliveries = await consumer.claim(Math.min(Math.max(free, this.#reach), MAX_CLAIM_SIZE), this.busy);
     // The worker was asked to stop while the claim was in progress.
     if (this.#stop.signal.aborted) return handBack(deliveries, this.#ports);
     // This pod is cordoned and will be removed soon. Another worker can wait until these messages are due.
@@ -222,7 +222,7 @@ export class TaskWorker implements ControlledWorker {
       else if (this.#wait(delivery, received)) hasUse = true;
     }
     if (await this.#schedule(early)) hasUse = true;
-    if (!hasUse) this.#reach = Math.min(this.#reach * 4, mostLike(deliveries));
+    if (!hasUse) this.#reach = Math.min(this.#reach * 4, claimSizeFor(deliveries));
     else if (surplus.length > 0) this.#reach = 1;
     await handBack(surplus, this.#ports);
     return hasUse;
@@ -259,7 +259,7 @@ export class TaskWorker implements ControlledWorker {
 
   /** How many tasks may run at once. */
   get #capacity(): number {
-    return Math.min(this.settings.concurrency, this.#inHand.atOnce);
+    return Math.min(this.settings.concurrency, this.#inHand.concurrencyLimit);
   }
 
   #receive(delivery: Delivery): Received {

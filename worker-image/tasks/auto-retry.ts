@@ -5,7 +5,7 @@ import type { TaskRequest } from './call.ts';
 import type { ErrorKind, TaskOptions } from './task-options.ts';
 import { basesOf, typeOf } from './thrown.ts';
 
-const LONGEST_BACKOFF_SECONDS = 600;
+const DEFAULT_MAX_BACKOFF_SECONDS = 600;
 export const defaultRetryDelaySeconds = 180;
 export const defaultMaxRetries = 3;
 
@@ -40,13 +40,13 @@ function isNative(kind: ErrorKind): boolean {
  * times in every run.
  */
 export function backoffSeconds(
-  { retryBackoff = false, retryBackoffMax = LONGEST_BACKOFF_SECONDS, retryJitter = true }: TaskOptions,
+  { retryBackoff = false, retryBackoffMax = DEFAULT_MAX_BACKOFF_SECONDS, retryJitter = true }: TaskOptions,
   { id, retries }: Pick<TaskRequest, 'id' | 'retries'>,
 ): number | undefined {
   if (retryBackoff === false || retryBackoff === 0) return undefined;
   const factor = Math.max(1, Number(retryBackoff));
-  const longest = Math.min(retryBackoffMax, factor * 2 ** retries);
-  return retryJitter ? Math.round(chanceOf(`${id}/${retries}`) * longest * 1_000) / 1_000 : longest;
+  const maxSeconds = Math.min(retryBackoffMax, factor * 2 ** retries);
+  return retryJitter ? Math.round(chanceOf(`${id}/${retries}`) * maxSeconds * 1_000) / 1_000 : maxSeconds;
 }
 
 /**

@@ -12,7 +12,7 @@ const errorKinds: values.Check = (value) => {
 };
 
 const backoff: values.Check = (value) =>
-  typeof value === 'boolean' || values.isBetween(value, 0, values.mostSeconds)
+  typeof value === 'boolean' || values.isBetween(value, 0, values.maxSeconds)
     ? undefined
     : `give true, or the seconds before the first retry${values.inSeconds(value)}`;
 

@@ -7,7 +7,7 @@ import { parseDurationMs } from '#core/base/duration.ts';
 export type Check = (value: unknown) => string | undefined;
 
 /** Ten thousand days. Longer waits are mistakes, and Celery may be unable to read their dates. */
-export const mostSeconds = 10_000 * 86_400;
+export const maxSeconds = 10_000 * 86_400;
 
 export const boolean: Check = (value) => (typeof value === 'boolean' ? undefined : 'give true or false');
 
@@ -19,11 +19,11 @@ export const textList: Check = (value) =>
 
 /** Seconds to wait. */
 export const delay: Check = (value) =>
-  isBetween(value, 0, mostSeconds) ? undefined : `give seconds, from 0 to ${mostSeconds}${inSeconds(value)}`;
+  isBetween(value, 0, maxSeconds) ? undefined : `give seconds, from 0 to ${maxSeconds}${inSeconds(value)}`;
 
 /** Seconds that a task may take. */
 export const limit: Check = (value) =>
-  value !== 0 && isBetween(value, 0, mostSeconds)
+  value !== 0 && isBetween(value, 0, maxSeconds)
     ? undefined
     : `give seconds above 0${inSeconds(value)}, or leave it out for no limit`;
 
@@ -32,8 +32,8 @@ export const count: Check = (value) =>
     ? undefined
     : 'give a whole number from 0, or null for no limit';
 
-export function isBetween(value: unknown, least: number, most: number): boolean {
-  return typeof value === 'number' && value >= least && value <= most;
+export function isBetween(value: unknown, min: number, max: number): boolean {
+  return typeof value === 'number' && value >= min && value <= max;
 }
 
 /** For a duration in a Workflow's notation, such as `10m`, returns a hint with its value in seconds. Otherwise ''. */

@@ -22,7 +22,7 @@ interface Listed {
 }
 
 /** The scan is repeated, because a process may start another while it runs. */
-const MOST_ROUNDS = 10;
+const MAX_ROUNDS = 10;
 
 /**
  * Kills a process tree, even if this process is its leader. A signal to the process group would miss programs that have
@@ -30,7 +30,7 @@ const MOST_ROUNDS = 10;
  */
 export function endFamily(family: Family): void {
   const killed = new Set([process.pid]);
-  for (let round = 0; round < MOST_ROUNDS; round += 1) {
+  for (let round = 0; round < MAX_ROUNDS; round += 1) {
     const found = membersOf(family).filter((pid) => !killed.has(pid));
     if (found.length === 0) break;
     for (const pid of found) kill(pid);

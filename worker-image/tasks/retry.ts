@@ -1,7 +1,7 @@
 // The error with which a task requests a retry, like Celery's `Retry`, and the validation of its options. It is part of
 // the public task API.
 import { isError } from './is-error.ts';
-import { count, inSeconds, mostSeconds, shownValue } from './option-values.ts';
+import { count, inSeconds, maxSeconds, shownValue } from './option-values.ts';
 
 export interface RetryOptions {
   /** Seconds until the next run. Default: the task's `defaultRetryDelay`. */
@@ -31,9 +31,9 @@ export class RetryRequest extends Error {
 
 /** Tasks in JavaScript may pass anything. A negative countdown has already elapsed, as in Celery. */
 function demandUsable({ countdown, maxRetries }: Readonly<Record<string, unknown>>): void {
-  if (countdown !== undefined && !(Number(countdown) <= mostSeconds)) {
+  if (countdown !== undefined && !(Number(countdown) <= maxSeconds)) {
     throw new TypeError(
-      `retry: countdown is ${shownValue(countdown)}; give seconds, at most ${mostSeconds}${inSeconds(countdown)}. To give up, throw an error instead`,
+      `retry: countdown is ${shownValue(countdown)}; give seconds, at most ${maxSeconds}${inSeconds(countdown)}. To give up, throw an error instead`,
     );
   }
   if (maxRetries !== undefined && Number.isNaN(Number(maxRetries))) {

@@ -78,10 +78,10 @@ function failed(error: unknown, { options, module }: RegisteredTask, request: Ta
   const raised = raisedBy(error, module);
   if (!isRetriedByItself(error, options)) return { kind: 'Failed', ...raised };
   const afterSeconds = backoffSeconds(options, request) ?? options.defaultRetryDelay ?? defaultRetryDelaySeconds;
-  return { kind: 'Retried', afterSeconds, maxRetries: mostRetries(options), isBare: false, ...raised };
+  return { kind: 'Retried', afterSeconds, maxRetries: maxRetriesOf(options), isBare: false, ...raised };
 }
 
-function mostRetries(options: Pick<TaskOptions, 'maxRetries'>): number | null {
+function maxRetriesOf(options: Pick<TaskOptions, 'maxRetries'>): number | null {
   return options.maxRetries === undefined ? defaultMaxRetries : options.maxRetries;
 }
 
@@ -101,7 +101,7 @@ function argumentsOf(
 
 function retried({ options, stack }: RetryRequest, { options: own, module }: RegisteredTask): CallOutcome {
   const afterSeconds = options.countdown ?? own.defaultRetryDelay ?? defaultRetryDelaySeconds;
-  const maxRetries = mostRetries(options.maxRetries === undefined ? own : options);
+  const maxRetries = maxRetriesOf(options.maxRetries === undefined ? own : options);
   const bare: CeleryException = {
     type: 'Retry',
     messageText: stringifyJson([`Retry in ${afterSeconds}s`]),

@@ -17,10 +17,10 @@ export function typeOf(thrown: unknown): string {
 export function basesOf(thrown: unknown): readonly string[] {
   if (!isError(thrown)) return [];
   const type = typeOf(thrown);
-  return [...new Set(classesOf(thrown))].filter((name) => name !== type && name !== '').slice(0, mostBases);
+  return [...new Set(classesOf(thrown))].filter((name) => name !== type && name !== '').slice(0, maxBases);
 }
 
-const mostBases = 16;
+const maxBases = 16;
 
 function classesOf(thrown: unknown): readonly string[] {
   if (typeof thrown !== 'object' || thrown === null) return [];
@@ -67,15 +67,15 @@ export function firstCause(thrown: unknown): unknown {
 }
 
 /** Maximum number of causes that are shown for one error. An AggregateError may contain thousands. */
-const mostCauses = 8;
+const maxCauses = 8;
 
 /** The stacks of an error and of its causes, in Python's order and with Python's separator lines between them. */
 export function tracebackOf(thrown: unknown, seen: ReadonlySet<unknown> = new Set()): string {
   const own = (isError(thrown) ? thrown.stack : undefined) ?? `${typeOf(thrown)}: ${messageOf(thrown)}`;
   const causes = causesOf(thrown).filter((cause) => !seen.has(cause) && cause !== thrown);
-  if (causes.length === 0 || seen.size >= mostCauses) return own;
+  if (causes.length === 0 || seen.size >= maxCauses) return own;
   const within = new Set([...seen, thrown]);
-  const causeTracebacks = causes.slice(0, mostCauses).map((cause) => tracebackOf(cause, within));
+  const causeTracebacks = causes.slice(0, maxCauses).map((cause) => tracebackOf(cause, within));
   return [...causeTracebacks, causes.length === 1 ? becauseOfOne : `${causes.length} ${becauseOfMany}`, own].join('\n\n');
 }
 

@@ -17,7 +17,7 @@ interface View {
 }
 
 const hourMs = 3_600_000;
-const mostNamed = 5;
+const maxTasksNamed = 5;
 
 /** Reads the failures from the data API, because no Kubernetes object records a death once the pod is deleted. */
 export async function deathFindings(call: Call): Promise<readonly Finding[]> {
@@ -64,11 +64,11 @@ function findingsOfErrors(failures: readonly TaskFailure[], { isEverywhere, nowM
     .toSorted((one, other) => other.lastSeenTime.localeCompare(one.lastSeenTime));
   return [...Map.groupBy(errors, ({ metadata }) => metadata.namespace)].map(([namespace, own]) => {
     const names = [...new Set(own.map(({ task, errorType }) => `${task} with ${errorType}`))];
-    const more = names.length > mostNamed ? `, and ${names.length - mostNamed} more` : '';
+    const more = names.length > maxTasksNamed ? `, and ${names.length - maxTasksNamed} more` : '';
     return {
       about: `tasks${isEverywhere ? ` in ${namespace}` : ''}`,
       state: 'Note' as const,
-      sentence: `failed within the last hour: ${names.slice(0, mostNamed).join(', ')}${more}`,
+      sentence: `failed within the last hour: ${names.slice(0, maxTasksNamed).join(', ')}${more}`,
       command: `kubectl arpeggio tasks failures --since 1h -n ${namespace}`,
     };
   });

@@ -44,12 +44,12 @@ async function attempt(about: string, check: () => Promise<Omit<Finding, 'about'
   }
 }
 
-const mostAffected = 5;
+const maxAffectedShown = 5;
 
 function print({ terminal }: Call, { about, state, sentence, command, affects = [] }: Finding): void {
   const word = terminal.style(colours[state], `${marks[state]} ${state.padEnd(7)}`);
   terminal.out(`${word}  ${about}: ${plainLine(sentence)}\n`);
-  const more = affects.length > mostAffected ? ` and ${affects.length - mostAffected} more` : '';
-  if (affects.length > 0) terminal.out(`            Affects: ${affects.slice(0, mostAffected).join(', ')}${more}\n`);
+  const more = affects.length > maxAffectedShown ? ` and ${affects.length - maxAffectedShown} more` : '';
+  if (affects.length > 0) terminal.out(`            Affects: ${affects.slice(0, maxAffectedShown).join(', ')}${more}\n`);
   if (command !== undefined) terminal.out(`            Try: ${plainLine(command)}\n`);
 }

@@ -80,13 +80,13 @@ function failureOf(workflow: Workflow): readonly RunOutcome[] {
   return [{ name: metadata.name, state, labels, atMs, why: whyWorkflow(workflow) }];
 }
 
-const mostFailures = 10;
+const maxFailuresShown = 10;
 
 /** Truncates the list of failed runs, so that many distinct errors do not push broken objects off the screen. */
 function fewFailures(all: readonly Found[]): readonly Found[] {
   const [first, ...others] = all
     .filter(({ kind, level }) => kind === 'Workflow' && level === 'Warning')
-    .slice(mostFailures);
+    .slice(maxFailuresShown);
   if (first === undefined || others.length === 0) return all;
   const more = others.reduce((sum, { sufferers }) => sum + 1 + sufferers.length, 0);
   const why = {

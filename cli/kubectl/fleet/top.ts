@@ -24,7 +24,7 @@ const usualPauseMs = 2_000;
  */
 const pauseFactor = 4;
 /** Maximum number of CanvasRuns to list. */
-const mostRuns = 500;
+const maxCanvasRuns = 500;
 
 /** If the output is not a terminal, the tables are printed once. */
 export async function showTop(call: Call, pauseMs = usualPauseMs): Promise<number> {
@@ -64,9 +64,9 @@ function staleWarning({ signal }: Call, error: unknown): readonly string[] {
   return [`not up to date: ${failureText(error) ?? ''}`];
 }
 
-async function renderScreen(call: Call, most: number): Promise<readonly string[]> {
+async function renderScreen(call: Call, maxRows: number): Promise<readonly string[]> {
   const [{ runs, hasMore }, queues, pools] = await Promise.all([
-    listRuns(call, { most: mostRuns, fieldSelector: 'ended=false' }),
+    listRuns(call, { most: maxCanvasRuns, fieldSelector: 'ended=false' }),
     listAll<TaskQueue & KubeObject>(call, kinds.queue),
     listAll<WorkerPool & KubeObject>(call, kinds.pool),
   ]);
@@ -76,7 +76,7 @@ async function renderScreen(call: Call, most: number): Promise<readonly string[]
   const fullest = queues.toSorted((a, b) => waitingIn(b) - waitingIn(a));
   const busiest = pools.toSorted((a, b) => busyIn(b) - busyIn(a));
   // Three titles and two empty lines between the tables.
-  const each = Math.max(1, Math.floor((most - 5) / 3));
+  const each = Math.max(1, Math.floor((maxRows - 5) / 3));
   const table = <T extends KubeObject>(
     rows: readonly T[],
     columns: readonly Column<T>[],

@@ -11,7 +11,7 @@ import { poolPassages, type FoundApp } from './pool-passages.ts';
 import { lockComments, uniquePassages } from './unique-passages.ts';
 
 /** Maximum number of queues that one pool may serve. */
-const mostQueues = 64;
+const maxQueuesPerPool = 64;
 /** The queue to which `arpeggio_celery` sends canvases by default. */
 const usualCanvasQueue = 'workflows';
 
@@ -105,7 +105,7 @@ function queueComments({
 }
 
 function poolsFor(queues: readonly string[], { name, hasPoolPerQueue }: Options) {
-  const size = hasPoolPerQueue ? 1 : mostQueues;
+  const size = hasPoolPerQueue ? 1 : maxQueuesPerPool;
   const taken = new Set<string>();
   return chunksOf(queues, size).map((names, at) => {
     const stem = hasPoolPerQueue

@@ -6,7 +6,7 @@ import type { AppDescription } from './app-description.ts';
 import type { Passage } from './commented-yaml.ts';
 
 /** Maximum number of `unique` entries in a TaskQueue. */
-const mostEntries = 100;
+const maxUniqueEntries = 100;
 
 const differences: Readonly<Record<TaskLock['library'], string>> = {
   'celery-once':
@@ -40,7 +40,7 @@ export function uniquePassages(queue: string | undefined, { locks, tasks }: AppD
     .filter(([task]) => queue !== undefined && tasks[task]?.queue === queue)
     .map(([task, lock]) => uniqueOfLock(task, lock));
   const entries = found.flatMap(({ entry }) => entry ?? []);
-  const [unique, further] = [entries.slice(0, mostEntries), entries.slice(mostEntries)];
+  const [unique, further] = [entries.slice(0, maxUniqueEntries), entries.slice(maxUniqueEntries)];
   const comments = [
     ...found.flatMap(({ entry, remarks }) => (entry === undefined ? remarks.map((remark) => `NOTE: ${remark}.`) : [])),
     ...(further.length === 0 ? [] : [`NOTE: ${further.length} more tasks need their locks, or another queue.`]),

@@ -13,7 +13,7 @@ import { keptLogsOf, printKeptLog, troubleText, type FoundLogs, type PrintedTask
 import { addressHint, logAddresses } from './log-address.ts';
 import type { LogChoice, LoggedTask } from './log-choice.ts';
 
-const mostTracebacks = 3;
+const maxTracebacks = 3;
 
 export interface SeenLogs {
   readonly workflow: Workflow;
@@ -29,8 +29,8 @@ export async function printMissingLogs(call: Call, seen: SeenLogs): Promise<void
   const kept = await keptLogsOf(call, workflow.metadata.namespace, choice);
   for (const log of kept.logs.filter((each) => heard.lacks(each))) printKeptLog(call, log, choice.pathOf(log.taskId));
   const failed = choice.tasks.filter(({ hasFailed, taskId }) => hasFailed && taskId !== undefined);
-  for (const task of failed.slice(0, mostTracebacks)) await printTraceback(call, workflow, task);
-  const more = failed.length - mostTracebacks;
+  for (const task of failed.slice(0, maxTracebacks)) await printTraceback(call, workflow, task);
+  const more = failed.length - maxTracebacks;
   if (more > 0) terminal.err(`${more} more failed; name a step to see its own: logs ${workflow.metadata.name} STEP\n`);
   const hasGone = await printDeletedPods(call, seen, kept);
   if (kept.trouble !== undefined && (hasGone || heard.isEmpty)) terminal.err(`${troubleText(kept.trouble)}\n`);

@@ -6,15 +6,15 @@ import type { TaskLogLine } from './task-lines.ts';
  */
 export class LogBuffer {
   readonly #show: (line: TaskLogLine) => void;
-  readonly #most: number;
+  readonly #maxLines: number;
   readonly #released = new Set<string>();
   #held: TaskLogLine[] = [];
   #hasDropped = false;
 
   /** A run may last for days, so only the last `most` lines are guaranteed to be kept. */
-  constructor(show: (line: TaskLogLine) => void, most = 100_000) {
+  constructor(show: (line: TaskLogLine) => void, maxLines = 100_000) {
     this.#show = show;
-    this.#most = most;
+    this.#maxLines = maxLines;
   }
 
   get hasDropped(): boolean {
@@ -24,8 +24,8 @@ export class LogBuffer {
   add(line: TaskLogLine): void {
     if (line.taskId === undefined || this.#released.has(line.taskId)) this.#show(line);
     else this.#held.push(line);
-    if (this.#held.length < 2 * this.#most) return;
-    this.#held = this.#held.slice(this.#most);
+    if (this.#held.length < 2 * this.#maxLines) return;
+    this.#held = this.#held.slice(this.#maxLines);
     this.#hasDropped = true;
   }
 

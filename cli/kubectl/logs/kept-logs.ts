@@ -22,7 +22,7 @@ export interface FoundLogs {
 }
 
 /** Maximum number of task ids that fit into one request URL. */
-const mostIds = 50;
+const maxIdsPerRequest = 50;
 
 /** Tracks which tasks have had lines printed from the log of a pod. */
 export class PrintedTasks {
@@ -71,10 +71,10 @@ export async function keptLogsOf(call: Call, namespace: string, { wanted, tasks 
   const others = failed === undefined ? [...given.keys()].filter(isAsked) : [];
   const ids = [...new Set([...first, ...others])];
   const selectors = [
-    ...(ids.length === 0 ? [] : [stepSelector(ids.slice(0, mostIds))]),
+    ...(ids.length === 0 ? [] : [stepSelector(ids.slice(0, maxIdsPerRequest))]),
     ...(failed === undefined ? [`run=${run}`] : []),
   ];
-  const left = ids.slice(mostIds).filter((id) => failed !== undefined || decodeTaskId(id) === undefined).length;
+  const left = ids.slice(maxIdsPerRequest).filter((id) => failed !== undefined || decodeTaskId(id) === undefined).length;
   if (left > 0)
     call.terminal.err(`warning: the kept logs of ${left} more tasks are left out; tasks show ID has each\n`);
   const found = await readKeptLogs(call, namespace, selectors);

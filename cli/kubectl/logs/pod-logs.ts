@@ -49,7 +49,7 @@ export async function workerPods({ client }: Cluster, namespace: string): Promis
 }
 
 /** Maximum number of logs that are read concurrently. */
-const atOnce = 16;
+const readConcurrency = 16;
 
 /**
  * Returns the selected lines of all pods, sorted by time. Also reads the previous log of a restarted container, because
@@ -65,7 +65,7 @@ export async function readLogs(cluster: Cluster, pods: readonly WorkerPod[], sco
       for await (const line of podLines(cluster, next.name, { ...scope, isPrevious: next.isPrevious }))
         lines.push(line);
   };
-  await Promise.all(Array.from({ length: atOnce }, read));
+  await Promise.all(Array.from({ length: readConcurrency }, read));
   return lines.sort((a, b) => a.at.localeCompare(b.at));
 }
 

@@ -33,16 +33,16 @@ export async function getRuns(call: Call): Promise<number> {
 }
 
 /** Maximum number of CanvasRuns in the table. There may be thousands per minute. */
-const mostInTable = 500;
+const maxCanvasRunsInTable = 500;
 
 /** The newest run comes last, next to the prompt. */
 async function showRuns(call: Call): Promise<number> {
   const isTable = (formatOf(call) ?? 'wide') === 'wide';
-  const { runs, hasMore } = await listRuns(call, { most: isTable ? mostInTable : Infinity });
+  const { runs, hasMore } = await listRuns(call, { most: isTable ? maxCanvasRunsInTable : Infinity });
   const code = await printFleet<Workflow & KubeObject>(call, resources.workflows, runs, runColumns);
   if (hasMore)
     call.terminal.err(
-      `these are only ${mostInTable} of the runs without a Workflow; kubectl get canvasruns lists all\n`,
+      `these are only ${maxCanvasRunsInTable} of the runs without a Workflow; kubectl get canvasruns lists all\n`,
     );
   return code;
 }

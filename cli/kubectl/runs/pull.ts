@@ -16,7 +16,7 @@ import { taskPages, type WorkflowTask } from './read-run.ts';
 import { readResult } from './stored-result.ts';
 
 /** Each result takes one request, so more would take minutes. */
-const mostResults = 5_000;
+const maxResults = 5_000;
 
 export async function pullRun(call: Call): Promise<number> {
   const workflow = await findWorkflow(call, call.words[0] ?? '@latest');
@@ -31,7 +31,7 @@ export async function pullRun(call: Call): Promise<number> {
     const found = await Promise.all(tasks.map((task) => pulledResult(call, workflow, task)));
     results.push(...found.filter((result) => result !== undefined));
     absent += found.filter((result) => result === undefined).length;
-    isCut = results.length >= mostResults;
+    isCut = results.length >= maxResults;
     if (isCut) break;
   }
   const metadata = { name, ...(labels === undefined ? {} : { labels }) };

@@ -21,7 +21,7 @@ export const dataResources = {
 } as const satisfies Record<string, Resource>;
 
 /** The page size for tasks. Beyond the first page, the view of a run shows only counts. */
-const mostTasks = 500;
+const taskPageSize = 500;
 
 /** Reads the tasks of a Workflow, and the queues, pools and pods that explain why it waits. */
 export async function factsOf(call: Call, workflow: Workflow): Promise<RunFacts> {
@@ -53,7 +53,7 @@ export async function* taskPages(
   const path = collectionPath(dataResources.workflowTasks, workflow.metadata.namespace);
   let after: string | undefined;
   do {
-    const query = { fieldSelector: taskQuery(workflow, fields), limit: mostTasks, continue: after };
+    const query = { fieldSelector: taskQuery(workflow, fields), limit: taskPageSize, continue: after };
     const page = JSON.parse(await cluster.client.call({ method: 'GET', path, query, signal })) as {
       readonly items?: readonly WorkflowTask[];
       readonly metadata?: { readonly continue?: string };

@@ -12,7 +12,7 @@ import { isCalled, isOfRow, noSuchStep, stepTasks } from './step-tasks.ts';
 import { readResult } from './stored-result.ts';
 
 /** Limited because each result takes one request. */
-const mostResults = 5_000;
+const maxResults = 5_000;
 
 export async function showResult(call: Call): Promise<number> {
   // Rejects an invalid `-o` even if the result is a scalar, which ignores the format.
@@ -64,9 +64,9 @@ async function tasksInOrder(call: Call, workflow: Workflow, step: string): Promi
   const tasks: WorkflowTask[] = [];
   for await (const task of stepTasks(call, workflow, step)) {
     tasks.push(task);
-    if (tasks.length > mostResults)
+    if (tasks.length > maxResults)
       throw new Unusable(
-        `${step} has more than ${mostResults} results; name a step behind it, or use Celery's AsyncResult`,
+        `${step} has more than ${maxResults} results; name a step behind it, or use Celery's AsyncResult`,
       );
   }
   return tasks.sort((a, b) => a.step - b.step || byItems(a, b));

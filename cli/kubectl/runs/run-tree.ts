@@ -96,7 +96,7 @@ function slowest(graph: GraphElement, seen: SeenElements): string | undefined {
     return spentMs === undefined ? [] : [{ path, spentMs }];
   });
   if (leaves.length < 2) return undefined;
-  return leaves.reduce((most, each) => (each.spentMs > most.spentMs ? each : most)).path;
+  return leaves.reduce((longest, each) => (each.spentMs > longest.spentMs ? each : longest)).path;
 }
 
 function leavesOf(element: GraphElement): readonly GraphElement[] {

@@ -63,10 +63,10 @@ function rowsOfElements({ status }: Workflow): readonly FailureRow[] {
     }));
 }
 
-const mostValueCharacters = 40;
+const maxValueLength = 40;
 
 /** Truncates the item's value, to leave space for the error column. */
 function withShortValue(row: FailureRow): FailureRow {
   const { value = '' } = row;
-  return value.length <= mostValueCharacters ? row : { ...row, value: `${cutText(value, mostValueCharacters)}…` };
+  return value.length <= maxValueLength ? row : { ...row, value: `${cutText(value, maxValueLength)}…` };
 }

@@ -63,7 +63,7 @@ interface Change {
 /** Applies a change to each named run. Changes nothing if any of them fails validation. */
 async function steerRuns(call: Call, changeOf: (workflow: Workflow) => Change): Promise<number> {
   const changes: (Change & { readonly workflow: Workflow })[] = [];
-  for (const name of atLeastOne(call)) {
+  for (const name of requireNames(call)) {
     const workflow = await findWorkflow(call, name);
     changes.push({ workflow, ...changeOf(workflow) });
   }
@@ -112,7 +112,7 @@ export async function resumeObjects(call: Call): Promise<number> {
 
 async function hold(call: Call, isHeld: boolean): Promise<number> {
   const found: { readonly kind: Kind; readonly object: KubeObject }[] = [];
-  for (const word of atLeastOne(call)) {
+  for (const word of requireNames(call)) {
     const { kind, name } = namedObject(word);
     if (kind === 'template') throw new Unusable(`${word}: a template does not run; name a run or a schedule of it`);
     const object = await findObject<KubeObject>(call, kind, name);
@@ -137,7 +137,7 @@ async function holdRun(call: Call, run: Workflow, isHeld: boolean): Promise<void
 /** `promote`: asks the operator to create the Workflows of CanvasRuns, and waits until they exist. */
 export async function promoteRuns(call: Call): Promise<number> {
   const runs: Workflow[] = [];
-  for (const name of atLeastOne(call)) runs.push(await findWorkflow(call, name));
+  for (const name of requireNames(call)) runs.push(await findWorkflow(call, name));
   for (const run of runs) call.terminal.out(`${(await promoted(call, run)).metadata.name} has a Workflow\n`);
   return outcomes.Succeeded;
 }
@@ -172,7 +172,7 @@ export function namedObject(word: string): { readonly kind: Kind; readonly name:
   return { kind, name: word.slice(slash + 1) };
 }
 
-function atLeastOne({ words }: Call): readonly string[] {
+function requireNames({ words }: Call): readonly string[] {
   if (words.length === 0) throw new Unusable('give at least one name; kubectl arpeggio get lists them');
   return words;
 }

@@ -11,7 +11,7 @@ import { outcomes } from '../outcome.ts';
 import { waitingPages } from './find-waiting.ts';
 
 const TASKS_A_CALL = 2_000;
-const PROGRESS_EVERY_MS = 2_000;
+const PROGRESS_INTERVAL_MS = 2_000;
 
 const dropping = { method: 'DELETE', soFar: 'dropped so far', done: 'dropped, and ended as REVOKED' } as const;
 const counting = { method: 'GET', soFar: 'found so far', done: 'would be dropped' } as const;
@@ -32,7 +32,7 @@ export async function dropTasks(call: Call, ids: readonly string[]): Promise<num
         names.add(task);
         missing.delete(taskId);
       }
-      if (performance.now() - reportedAtMs < PROGRESS_EVERY_MS) continue;
+      if (performance.now() - reportedAtMs < PROGRESS_INTERVAL_MS) continue;
       reportedAtMs = performance.now();
       terminal.err(`${numberText(count)} ${soFar}\n`);
     }

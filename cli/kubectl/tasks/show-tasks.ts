@@ -97,18 +97,18 @@ function refuseOptions(call: Call, name: string, allowed: readonly string[]): vo
 
 async function readItems(call: Call, view: TaskView): Promise<Listed> {
   const { cluster, signal } = call;
-  const most = limitOf(call);
+  const maxItems = limitOf(call);
   const path = collectionPath(view.resource, isSet(call, 'allNamespaces') ? undefined : cluster.namespace);
   const fieldSelector = selectorOf(call);
   const items: Item[] = [];
   let next = '';
   do {
-    const query = { fieldSelector, limit: most - items.length, ...(next === '' ? {} : { continue: next }) };
+    const query = { fieldSelector, limit: maxItems - items.length, ...(next === '' ? {} : { continue: next }) };
     const text = await cluster.client.call({ method: 'GET', path, query, signal });
     const page = JSON.parse(text) as { readonly items: Item[]; readonly metadata: { readonly continue?: string } };
     items.push(...page.items);
     next = page.metadata.continue ?? '';
-  } while (next !== '' && items.length < most);
+  } while (next !== '' && items.length < maxItems);
   return { items, hasMore: next !== '' };
 }
 

@@ -7,7 +7,7 @@ import { localSources } from './local-sources.ts';
  * Maximum length of the parent folder's path. macOS limits a socket path to 103 bytes, and ours is 21 bytes longer than
  * the parent's.
  */
-const longestParentBytes = 80;
+const maxParentPathBytes = 80;
 
 /**
  * A temporary folder that only the current user can access. It holds Arpeggio's Python sources, and the socket through
@@ -19,7 +19,7 @@ export class PrivateFolder {
 
   constructor() {
     const parent = tmpdir();
-    const fits = Buffer.byteLength(parent) <= longestParentBytes && !parent.includes(delimiter);
+    const fits = Buffer.byteLength(parent) <= maxParentPathBytes && !parent.includes(delimiter);
     this.path = mkdtempSync(join(fits ? parent : '/tmp', 'arpeggio-'));
     this.socket = join(this.path, 'link');
     for (const [name, text] of Object.entries(localSources())) {

@@ -65,7 +65,7 @@ export class PythonTasks {
     this.#options = options;
     this.#terminalMutex = new TerminalMutex((pid) => options.yieldTerminal(this.worker.runIn(pid)));
     this.#processes = new TaskProcesses({
-      most: options.concurrency,
+      maxProcesses: options.concurrency,
       onExit: (pid, status) => {
         this.#terminalMutex.leave(pid);
         this.worker.lose(pid, status);

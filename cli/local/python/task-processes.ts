@@ -9,10 +9,10 @@ import type { Job, JobProcesses } from './python-job.ts';
  * the previous step is free, and should reuse that process.
  */
 const patienceMs = 30;
-const mostFailedStarts = 3;
+const maxFailedStarts = 3;
 
 export interface TaskProcessesOptions {
-  readonly most: number;
+  readonly maxProcesses: number;
   readonly onExit: (pid: number, status: string) => void;
   /** Called when processes repeatedly exit before they request a job. */
   readonly onFailure: (status: string) => void;
@@ -91,7 +91,7 @@ export class TaskProcesses implements JobProcesses {
 
   #grow(): void {
     this.#stopWaiting = undefined;
-    const freeCapacity = this.#options.most - (this.#alive.size - this.#stopping.size);
+    const freeCapacity = this.#options.maxProcesses - (this.#alive.size - this.#stopping.size);
     const lacking = Math.min(this.#needed - this.#starting().length, freeCapacity) - this.#ordered;
     for (let count = 0; count < lacking; count += 1) {
       this.#ordered += 1;
@@ -104,7 +104,7 @@ export class TaskProcesses implements JobProcesses {
     this.#stopping.delete(pid);
     this.#alive.delete(pid);
     if (!this.#greeted.delete(pid)) this.#failedStarts += 1;
-    if (this.#failedStarts >= mostFailedStarts) this.#options.onFailure(status);
+    if (this.#failedStarts >= maxFailedStarts) this.#options.onFailure(status);
     else this.#options.onExit(pid, status);
   }
 

@@ -18,7 +18,7 @@ interface PossibleKey {
   readonly isRequired: boolean;
 }
 
-const longestKey = 1024;
+const maxKeyLength = 1024;
 const tab = 0x09;
 
 /**
@@ -245,7 +245,7 @@ export class Scanner {
 
   /** Whether a colon at the cursor is close enough to make the token a key. */
   #isNear({ line, start, isRequired }: PossibleKey): boolean {
-    if (line === this.#cursor.line && start + longestKey >= this.#cursor.at) return true;
+    if (line === this.#cursor.line && start + maxKeyLength >= this.#cursor.at) return true;
     if (isRequired) throw new Refused(start, noKey);
     return false;
   }

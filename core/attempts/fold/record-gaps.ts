@@ -34,7 +34,7 @@ export function knownSinceMs({ sinceMs, maxAgeMs = Infinity }: RecordProgress, n
   return Math.max(sinceMs, nowMs - maxAgeMs);
 }
 
-const mostGaps = 20;
+const maxGaps = 20;
 const joinWithinMs = 60_000;
 
 /**
@@ -49,7 +49,7 @@ export function withGaps(before: readonly RecordGap[], added: readonly RecordGap
     if (last !== undefined && gap.fromMs - last.untilMs <= joinWithinMs) gaps[at] = joined(last, gap);
     else gaps.push(gap);
     const [first, second] = gaps;
-    if (gaps.length > mostGaps && first && second) gaps.splice(0, 2, joined(first, second));
+    if (gaps.length > maxGaps && first && second) gaps.splice(0, 2, joined(first, second));
   }
   return gaps;
 }

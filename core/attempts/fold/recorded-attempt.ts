@@ -114,9 +114,9 @@ export function unpackAttempts(text: string | undefined): readonly EndedAttempt[
 }
 
 /** Returns the `limit` attempts that ended last, newest first. */
-export function latestOf(attempts: readonly EndedAttempt[], most: number): readonly EndedAttempt[] {
+export function latestOf(attempts: readonly EndedAttempt[], limit: number): readonly EndedAttempt[] {
   return attempts
     .toReversed()
     .sort((one, other) => other.endedAtMs - one.endedAtMs)
-    .slice(0, most);
+    .slice(0, limit);
 }

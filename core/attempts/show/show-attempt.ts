@@ -35,7 +35,7 @@ export function showEnded(attempt: EndedAttempt, namespace: string): TaskAttempt
 /** Converts a message that waits in the schedule. Returns undefined if it has no eta. */
 export function showScheduled(entry: ListEntry, queue: string, namespace: string): TaskAttempt | undefined {
   const message = messageIn(entry);
-  const { task, id, eta } = factsOf({ ...message, isCut: true }, { mostCharacters: 0 });
+  const { task, id, eta } = factsOf({ ...message, isCut: true }, { maxCharacters: 0 });
   const dueAtMs = Math.floor(msOf(eta ?? ''));
   if (Number.isNaN(dueAtMs)) return undefined;
   const { retries: retriesHeader } = (objectIn(message.text)?.['headers'] ?? {}) as { readonly retries?: unknown };

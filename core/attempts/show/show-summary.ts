@@ -78,7 +78,7 @@ function spreadOf(durations: Durations): TaskFigures['runSeconds'] {
 }
 
 /** A release with fewer successful attempts is not compared. */
-const leastRuns = 3;
+const minRuns = 3;
 
 /**
  * Compares the running time in the release that ran the task last with that in the release before it. After a rollback,
@@ -87,7 +87,7 @@ const leastRuns = 3;
  * earlier release.
  */
 function changeOf(releases: readonly ReleaseTally[]): TaskSummaryFields['sinceRelease'] {
-  const measured = releases.filter(({ tally }) => tally.ran.count >= leastRuns).sort((a, b) => b.lastAtMs - a.lastAtMs);
+  const measured = releases.filter(({ tally }) => tally.ran.count >= minRuns).sort((a, b) => b.lastAtMs - a.lastAtMs);
   const pairs = [...Map.groupBy(measured, ({ pool }) => pool).values()];
   const [last, earlier] = pairs.find((ofPool) => ofPool.length > 1) ?? [];
   if (last === undefined || earlier === undefined) return undefined;
@@ -95,7 +95,7 @@ function changeOf(releases: readonly ReleaseTally[]): TaskSummaryFields['sinceRe
   const [after, before] = isRollout ? [earlier, last] : [last, earlier];
   const isNewer = ({ pool, firstAtMs, lastAtMs, tally }: ReleaseTally): boolean =>
     pool === after.pool &&
-    tally.ran.count < leastRuns &&
+    tally.ran.count < minRuns &&
     firstAtMs > after.firstAtMs &&
     after.lastAtMs - lastAtMs < rolloutMs(after);
   if (releases.some(isNewer)) return undefined;

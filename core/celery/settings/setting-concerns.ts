@@ -7,7 +7,7 @@ import type { Notice } from './setting-notices.ts';
 export type Concerns = Readonly<Record<string, readonly string[]>>;
 
 /** Maximum number of tasks or values that a message lists for one concern. Missing queues are always all listed. */
-const mostNamed = 5;
+const maxListed = 5;
 
 type Concern = Exclude<SettingsSafeReason, 'AllSafe' | Notice>;
 
@@ -46,7 +46,7 @@ const sentences: Readonly<Record<Concern, (what: string) => string>> = {
 /** Describes the settings that would lose, duplicate or hide work (`python/arpeggio_launcher/unsafe_settings.py`). */
 export function troublesOf(concerns: Concerns): readonly { readonly reason: Concern; readonly sentence: string }[] {
   return (Object.keys(sentences) as Concern[]).flatMap((reason) => {
-    const names = (concerns[reason] ?? []).slice(0, reason === 'QueueMissing' ? undefined : mostNamed);
+    const names = (concerns[reason] ?? []).slice(0, reason === 'QueueMissing' ? undefined : maxListed);
     return names.length === 0 ? [] : [{ reason, sentence: sentences[reason](names.join(', ')) }];
   });
 }

@@ -14,7 +14,7 @@ export interface KeyCounts {
   readonly isWhole: boolean;
 }
 
-const MOST_KEYS = 20;
+const MAX_KEYS = 20;
 
 /**
  * Returns the keys with the most tasks. Keys are user data, so their values are included only if `withNames` is set.
@@ -25,7 +25,7 @@ export function busiestKeys(
 ): Pick<BacklogFields, 'keys' | 'hasMoreKeys' | 'busiestKeys'> {
   const isKey = ({ key }: KeyCount): boolean => key.startsWith('=');
   const named = keys.filter(isKey).sort(busiestFirst);
-  const shown = [...named.slice(0, MOST_KEYS), ...keys.filter((each) => !isKey(each))].sort(busiestFirst);
+  const shown = [...named.slice(0, MAX_KEYS), ...keys.filter((each) => !isKey(each))].sort(busiestFirst);
   return {
     keys: named.length,
     ...(isWhole ? {} : { hasMoreKeys: true }),

@@ -8,7 +8,7 @@ export interface NameCount {
 }
 
 /** Further names are not counted. The limit is needed because names may contain ids. */
-const MOST_NAMES = 200;
+const MAX_NAMES = 200;
 /** The number of names that are shown to users. */
 const FEW = 5;
 
@@ -28,7 +28,7 @@ export class NameCounts {
 
   add(task: string, count = 1): void {
     const before = this.#counts.get(task);
-    if (before !== undefined || this.#counts.size < MOST_NAMES) this.#counts.set(task, (before ?? 0) + count);
+    if (before !== undefined || this.#counts.size < MAX_NAMES) this.#counts.set(task, (before ?? 0) + count);
   }
 
   countOf(task: string): number {

@@ -7,7 +7,7 @@ import { taskQueueSpecSchema, taskQueueStatusSchema } from '../task-queue.ts';
 import { workflowTemplateStatusSchema } from '../templates/workflow-template.ts';
 import { workerPoolNameRule, workerPoolSpecSchema, workerPoolStatusSchema } from '../worker-pool.ts';
 import { workflowStatusSchema } from '../workflow-status.ts';
-import { describedOnce } from './described-once.ts';
+import { deduplicateDescriptions } from './described-once.ts';
 import { withRestoredDescriptions } from './looked-up-fields.ts';
 import { withNullableKeys } from './nullable-keys.ts';
 import { mapProperties, toOpenApiSchema, type OpenApiSchema, type ValidationRule } from './open-api-schema.ts';
@@ -132,7 +132,7 @@ function buildServedSchema(kind: ResourceKind): OpenApiSchema {
   if (parts[kind].repeatsFields === undefined) return schema;
   const path = `${resourceNames[kind].singular}.spec`;
   return mapProperties(schema, (field, key) =>
-    key === 'spec' ? withRestoredDescriptions(describedOnce(field, path), path) : field,
+    key === 'spec' ? withRestoredDescriptions(deduplicateDescriptions(field, path), path) : field,
   );
 }
 

@@ -15,7 +15,7 @@ interface Described {
  * the first sentence and points to the first field. The fields inside it lose their descriptions, as do the fields of
  * an object that only repeats another one. Nothing else changes.
  */
-export function describedOnce(schema: OpenApiSchema, path: string): OpenApiSchema {
+export function deduplicateDescriptions(schema: OpenApiSchema, path: string): OpenApiSchema {
   return shortened(schema, path, { fields: new Map(), objects: new Map() });
 }
 

@@ -6,8 +6,8 @@ import { elementName } from '../leaf.ts';
 import type { ObjectMetadata } from '../object-metadata.ts';
 import { parameterTypes } from './parameters.ts';
 
-const mostParameters = 64;
-const mostChoices = 100;
+const maxParameters = 64;
+const maxChoices = 100;
 
 const anyJson = () => z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true });
 
@@ -23,7 +23,7 @@ export const parameterSchema = z.strictObject(
     enum: z
       .array(anyJson(), 'must be a list')
       .min(1, 'is empty; list the allowed values or leave it out')
-      .max(mostChoices, `has more than ${mostChoices} entries`)
+      .max(maxChoices, `has more than ${maxChoices} entries`)
       .exactOptional()
       .describe('The only values that are allowed.'),
     description: z
@@ -37,7 +37,7 @@ export const parameterSchema = z.strictObject(
 
 export const parametersSchema = z
   .array(parameterSchema, 'must be a list, such as [{name: rows, type: integer}]')
-  .max(mostParameters, `has more than ${mostParameters} entries`)
+  .max(maxParameters, `has more than ${maxParameters} entries`)
   .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] })
   .describe('The values that each run can choose.');
 
@@ -57,7 +57,7 @@ export const workflowTemplateStatusSchema = z
     conditions: conditionsSchema.exactOptional().describe('Ready is True if Workflows can be made from the template.'),
     parameters: z
       .string()
-      .max(mostParameters * 66)
+      .max(maxParameters * 66)
       .exactOptional()
       .describe('The names of the parameters, for the PARAMETERS column. Those with a default stand in brackets.'),
   })

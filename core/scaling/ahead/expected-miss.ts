@@ -28,7 +28,7 @@ export interface CachedRun extends ForeseenRun {
 export type Miss = 'Certain' | 'Likely' | undefined;
 
 /** The first run of a step always misses the cache, and so says nothing about the next. */
-const leastRuns = 2;
+const minRuns = 2;
 
 /** Predicts whether a task that is due at `atMs` will miss the cache and be sent to a worker. */
 export function missOf(run: CachedRun, step: TaskStep, { slot, atMs }: { slot: number; atMs: number }): Miss {
@@ -45,7 +45,7 @@ export function missOf(run: CachedRun, step: TaskStep, { slot, atMs }: { slot: n
  */
 function isLikely(run: CachedRun, step: TaskStep, atMs: number): boolean {
   const ran = runsOf(run, step);
-  if (ran >= leastRuns && ran * 2 > run.past.length) return true;
+  if (ran >= minRuns && ran * 2 > run.past.length) return true;
   const sources = sourceTasksOf(run.plan, step).filter((each) => each.cache !== undefined && runsOf(run, each) <= ran);
   return sources.some((each) => wasSent(run, each) || isLacking(run, each, atMs));
 }

@@ -7,7 +7,7 @@ import { forEachSlot } from '../../workflow/state/layout.ts';
 import { readSlot } from '../../workflow/state/slots.ts';
 import { missOf, type CachedRun } from './expected-miss.ts';
 import { noForecast, type EndingWork, type ExpectedWork, type Forecast } from './expected-work.ts';
-import { beginsWithMap, begunMembersOf, mapsAround, mostAtOnce, withinMap, type BegunMembers } from './map-members.ts';
+import { beginsWithMap, begunMembersOf, mapsAround, maxConcurrentMembers, withinMap, type BegunMembers } from './map-members.ts';
 import { RunTimeline, type ForeseenRun, type Moment } from './run-timeline.ts';
 
 export interface ForecastRun extends CachedRun {
@@ -26,7 +26,7 @@ export interface RunForecast extends Forecast {
 }
 
 /** Maximum number of entries of expected work per run. The nearest ones are kept. */
-const mostPieces = 300;
+const maxEntries = 300;
 
 /** Computes the forecast of a run. Nothing is expected from a run that is going to fail. */
 export function forecastRun(run: ForecastRun, nowMs: number): RunForecast {
@@ -109,7 +109,7 @@ class GrowingForecast {
   }
 
   whole(): RunForecast {
-    const expected = [...this.#expected.values()].sort((one, other) => one.atMs - other.atMs).slice(0, mostPieces);
+    const expected = [...this.#expected.values()].sort((one, other) => one.atMs - other.atMs).slice(0, maxEntries);
     return { expected, ending: [...this.#ending.values()], staleAtMs: this.#staleAtMs };
   }
 
@@ -121,7 +121,7 @@ class GrowingForecast {
     if (begin === undefined) return;
     const maps = mapsAround(plan, step);
     const isCounted = isFirst && maps.every(({ over }) => over.from !== 'Input');
-    const tasks = Math.min(mostAtOnce(maps), isCounted ? Infinity : this.#usualTasksOf(step));
+    const tasks = Math.min(maxConcurrentMembers(maps), isCounted ? Infinity : this.#usualTasksOf(step));
     this.#staleAtMs = Math.min(this.#staleAtMs, begin.atMs);
     this.#addExpected(step, { slot: step.index, begin, end, tasks, mark: '' });
   }

@@ -29,7 +29,7 @@ export interface AheadTimes {
 
 /** The approximate time that an idle pod needs to terminate, which counts towards `startAhead`. */
 const leavingMs = 2_000;
-const leastKeepMs = 60_000;
+const minKeepMs = 60_000;
 /**
  * No pods are started for work that is nearer than this. It will cause a scale-up itself in a moment, and may already
  * be counted as demand.
@@ -42,7 +42,7 @@ export function aheadTimesOf(limitMs: number, startMs: number | undefined): Ahea
   // The remainder of the budget is for work that arrives slightly late.
   const farthestMs = 0.9 * budgetMs;
   const leadMs = Math.min(farthestMs, startMs === undefined ? Infinity : 1.05 * startMs + 2_000);
-  return { budgetMs, leadMs, keepMs: Math.min(farthestMs, Math.max(leastKeepMs, 2 * leadMs)) };
+  return { budgetMs, leadMs, keepMs: Math.min(farthestMs, Math.max(minKeepMs, 2 * leadMs)) };
 }
 
 /** Returns how much longer a prediction may have pods. */

@@ -69,7 +69,7 @@ export function mapsAround(plan: Plan, { map }: PlanStep): readonly MapStep[] {
  * Returns how many members the maps allow to start at once. `Infinity` if that depends on the result of an earlier
  * step.
  */
-export function mostAtOnce(maps: readonly MapStep[]): number {
+export function maxConcurrentMembers(maps: readonly MapStep[]): number {
   const counts = maps.map((map) => {
     const members = Math.ceil((itemsOf(map) ?? Infinity) / (map.chunk ?? 1));
     return Math.min(members, map.maxParallel ?? Infinity);

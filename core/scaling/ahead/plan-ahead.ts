@@ -43,7 +43,7 @@ const arrivalMs = 10_000;
 /** Work may appear in a queue this long before the forecast drops it. */
 const forecastLagMs = 2_000;
 /** Maximum number of pod requests that are considered. The effort grows with the square of this number. */
-const mostClaims = 300;
+const maxPodRequests = 300;
 
 interface Planning {
   readonly spec: AheadSpec;
@@ -153,7 +153,7 @@ function claimsOf(known: ReadonlyMap<string, Prediction>, { coming, times, nowMs
     const rank = podsOf(prediction) > 0 ? 0 : 1 + Number(work.source === 'History');
     return claim === undefined ? [] : [{ work, guess: prediction, claim, rank }];
   });
-  return claims.sort((one, other) => one.rank - other.rank || one.work.atMs - other.work.atMs).slice(0, mostClaims);
+  return claims.sort((one, other) => one.rank - other.rank || one.work.atMs - other.work.atMs).slice(0, maxPodRequests);
 }
 
 function withPods(

@@ -90,16 +90,16 @@ export class RunAdmission {
 
   /** Returns the first run of the queue that uses the least memory, if the budget allows it. */
   #next(): readonly [string, Claim] | undefined {
-    let least: { readonly bytes: number; readonly runs: ReadonlyMap<string, Claim> } | undefined;
+    let smallest: { readonly bytes: number; readonly runs: ReadonlyMap<string, Claim> } | undefined;
     for (const [line, runs] of this.#waiting) {
       const bytes = this.#usedBytesByQueue.get(line) ?? 0;
-      if (least === undefined || bytes < least.bytes) least = { bytes, runs };
+      if (smallest === undefined || bytes < smallest.bytes) smallest = { bytes, runs };
     }
-    if (least === undefined) return undefined;
+    if (smallest === undefined) return undefined;
     const { allBytes, floorBytes, floorsBytes } = this.#budget();
-    const hasBudget = this.#heldBytes < allBytes || (least.bytes < floorBytes && this.#floorsBytes < floorsBytes);
+    const hasBudget = this.#heldBytes < allBytes || (smallest.bytes < floorBytes && this.#floorsBytes < floorsBytes);
     // A queue with no admitted run always gets one, because the runs that use up the budget may be waiting for it.
-    return hasBudget || least.bytes === 0 ? least.runs.entries().next().value : undefined;
+    return hasBudget || smallest.bytes === 0 ? smallest.runs.entries().next().value : undefined;
   }
 
   #count(line: string, bytes: number): void {

@@ -7,10 +7,10 @@ import type { RunOutline } from './run-outline.ts';
 const bytes = { copy: 1_800, object: 24, field: 8, text: 16, run: 12_500, step: 450, task: 40 };
 
 /** What the smallest possible step adds to the cached Workflow. */
-const leastStepBytes = bytes.object + 2 * bytes.field + bytes.text;
+const minStepBytes = bytes.object + 2 * bytes.field + bytes.text;
 
 /** Caps the size of a canvas, which comes from an annotation in which a user may write any number. */
-const mostCanvasBytes = 64 * 2 ** 20;
+const maxCanvasBytes = 64 * 2 ** 20;
 
 /**
  * The size assumed for a cached Workflow that this operator does not reconcile, because its namespace belongs to
@@ -33,8 +33,8 @@ export interface WorkflowWeight {
 export function weightOf(workflow: Workflow, outline?: RunOutline, canvasBytes = 0): WorkflowWeight {
   const specBytes = parsedBytes(workflow.spec);
   const tasks = Math.max(workflow.status?.total ?? 0, outline?.mapTasks ?? 0);
-  const sourceBytes = specBytes + Math.min(Math.ceil(canvasBytes), mostCanvasBytes);
-  const steps = outline?.steps ?? Math.min(tasks, Math.ceil(sourceBytes / leastStepBytes));
+  const sourceBytes = specBytes + Math.min(Math.ceil(canvasBytes), maxCanvasBytes);
+  const steps = outline?.steps ?? Math.min(tasks, Math.ceil(sourceBytes / minStepBytes));
   return {
     copyBytes: bytes.copy + specBytes + parsedBytes([workflow.metadata, workflow.status]),
     runBytes: bytes.run + sourceBytes + bytes.step * steps + bytes.task * tasks,

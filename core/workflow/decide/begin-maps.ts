@@ -6,7 +6,7 @@ import type { MapStep, Plan } from '#core/canvas/plan.ts';
 import { countsItems } from '#core/resources/max-failures.ts';
 import { failedAs } from '../evaluate/element-state.ts';
 import { lackOf, type Lack } from '../evaluate/run-again.ts';
-import { mostFetched } from '../evaluate/walk.ts';
+import { maxFetchesPerEvaluation } from '../evaluate/walk.ts';
 import type { Expansion, Recorded } from '../state/advance.ts';
 import { begunMapAt } from '../state/begun-map.ts';
 import { endOf, expandedOf, stepMemberOfSlot, type ExpandedMap, type ExpandedMaps } from '../state/expanded-map.ts';
@@ -63,7 +63,7 @@ export function beginMaps(
     if ('exc' in found) {
       const slot = { ...readSlot(state.slots, at), state: failedAs(map), atTicks: nowTicks };
       failed.push({ at, slot, keep: encodeFailure(found) });
-    } else if (lacks.push(found) >= mostFetched) break;
+    } else if (lacks.push(found) >= maxFetchesPerEvaluation) break;
   }
   return { maps: allocator.maps(), expansions: allocator.expansions, failed, lacks };
 }

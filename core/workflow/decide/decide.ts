@@ -72,7 +72,7 @@ export interface Decision {
 }
 
 /** Soft limit on the records and expansions of one decision. The rest follows in the next one. */
-const mostRecords = 2_000;
+const maxRecords = 2_000;
 
 /**
  * Applies observations to the state of a run, and finds what follows. Level-triggered: `due` depends on the state
@@ -98,7 +98,7 @@ export function decideHere(
     for (const change of evaluation.changes)
       if (change.to !== 'GivenUp') write(draft, recordOfChange(draft.state, change, context.nowTicks));
     const isSettled = !expand(draft, plan, evaluation.toExpand, context) && evaluation.changes.length === 0;
-    if (!isSettled && draft.records.size + draft.expansions.length < mostRecords) continue;
+    if (!isSettled && draft.records.size + draft.expansions.length < maxRecords) continue;
     return decisionOf(draft, evaluation, !isSettled);
   }
 }

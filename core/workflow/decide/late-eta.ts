@@ -4,15 +4,15 @@ import { isoOf } from '#core/base/iso-date.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { maxTicks, tickMs } from '../state/slots.ts';
 
-const mostMs = maxTicks * tickMs;
-const mostDays = Math.floor(mostMs / 86_400_000);
+const maxRunMs = maxTicks * tickMs;
+const maxRunDays = Math.floor(maxRunMs / 86_400_000);
 
 /** Returns the error message for the first such `eta`, or undefined if there is none. */
 export function lateEta({ steps }: Plan, createdAtMs: number): string | undefined {
   for (const step of steps) {
-    if (step.kind !== 'Task' || step.etaMs === undefined || step.etaMs - createdAtMs <= mostMs) continue;
+    if (step.kind !== 'Task' || step.etaMs === undefined || step.etaMs - createdAtMs <= maxRunMs) continue;
     const eta = `${isoOf(step.etaMs).slice(0, 19)}Z`;
-    return `${step.path}.eta: ${eta} is more than ${mostDays} days after the Workflow was created, which is as long as a run may last; create it later`;
+    return `${step.path}.eta: ${eta} is more than ${maxRunDays} days after the Workflow was created, which is as long as a run may last; create it later`;
   }
   return undefined;
 }

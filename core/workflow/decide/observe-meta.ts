@@ -94,13 +94,13 @@ const customState = /^[A-Z][A-Za-z_]{0,63}$/;
 
 /** Extracts only the progress, by the names in Celery's documentation: `current` or `done`, and `total`. */
 function reportOf({ status, resultText }: StoredResult): Report {
-  const fields = resultText.length > mostReportCharacters ? undefined : entries(resultText);
+  const fields = resultText.length > maxReportLength ? undefined : entries(resultText);
   const done = countOf(fields?.get('current') ?? fields?.get('done'));
   const total = countOf(fields?.get('total'));
   return { state: status, ...(done === undefined ? {} : { done }), ...(total === undefined ? {} : { total }) };
 }
 
-const mostReportCharacters = 64 * 1024;
+const maxReportLength = 64 * 1024;
 
 function countOf(text: string | undefined): number | undefined {
   const value = Number(text ?? 'none');

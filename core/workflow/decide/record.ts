@@ -100,7 +100,7 @@ function outcomeOf(attempt: Attempt, seen: Observation, context: RecordContext):
     case 'Revoked':
       return revoked(attempt, seen.failure);
     case 'Lost':
-      return lostOnce(attempt, seen.failure, context);
+      return afterLostAttempt(attempt, seen.failure, context);
   }
 }
 
@@ -132,12 +132,12 @@ function succeeded(
 }
 
 function tooLarge({ plan, step }: Attempt, bytes: number, payloadLimits: RecordContext['payloadLimits']): Outcome {
-  const most = resultLimitOf(plan, step.index, payloadLimits);
-  const size = `the result is ${bytes} bytes, more than the ${most} that a run keeps; `;
+  const limit = resultLimitOf(plan, step.index, payloadLimits);
+  const size = `the result is ${bytes} bytes, more than the ${limit} that a run keeps; `;
   const wayOut =
     step.batch === undefined
       ? `set largeValues of its TaskQueue, or store it elsewhere and return a reference to it; ${wayToRaise(plan.sent === undefined ? 'resultBytes' : 'listBytes')}`
-      : `a batch's results go to a value store only for a later step; use a smaller batch, or return references; ${wayToRaise(most === payloadLimits.listBytes ? 'listBytes' : 'resultBytes')}`;
+      : `a batch's results go to a value store only for a later step; use a smaller batch, or return references; ${wayToRaise(limit === payloadLimits.listBytes ? 'listBytes' : 'resultBytes')}`;
   return ended(step, 'Failed', engineFailure('ResultTooLarge', `${step.path}: ${size}${wayOut}`));
 }
 
@@ -209,7 +209,7 @@ function escalated(attempt: Attempt, failure: Failure, context: RecordContext): 
 }
 
 /** After a lost attempt the step is due again, as a new attempt with a new id, at most `limits.lostAttempts` times. */
-function lostOnce(attempt: Attempt, failure: Failure, context: RecordContext): Outcome {
+function afterLostAttempt(attempt: Attempt, failure: Failure, context: RecordContext): Outcome {
   const { step, slot, mayTryAgain } = attempt;
   if (!mayTryAgain) return ended(step, 'Revoked', failure);
   const elsewhere = escalated(attempt, failure, context);

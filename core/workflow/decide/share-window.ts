@@ -64,11 +64,11 @@ export interface KeyedQueueLoad {
  * Maximum number of the engine's messages that may be parked in one queue. Each takes Redis memory, and each sweep
  * searches for it.
  */
-export const mostParked = 10_000;
+export const maxParkedMessages = 10_000;
 /**
  * Maximum number of messages that are sent before their size has been measured. Also capped by the number sent before.
  */
-const mostUnsorted = 500;
+const maxUnsortedMessages = 500;
 
 /**
  * Returns how many more messages all runs together may publish to a keyed queue. `waitingUpperBound` excludes the
@@ -76,8 +76,8 @@ const mostUnsorted = 500;
  */
 export function keyedPublishCapacityOf(facts: BackpressureFacts, { takesTurns, isFull, unsorted }: KeyedQueueLoad): number {
   if (isFull) return 0;
-  const capacity = Math.max(publishCapacityOf(facts), takesTurns ? Math.min(mostUnsorted, facts.inFlight - unsorted) - unsorted : 0);
-  return Math.min(capacity, mostParked + (facts.slots ?? 0) - facts.inFlight);
+  const capacity = Math.max(publishCapacityOf(facts), takesTurns ? Math.min(maxUnsortedMessages, facts.inFlight - unsorted) - unsorted : 0);
+  return Math.min(capacity, maxParkedMessages + (facts.slots ?? 0) - facts.inFlight);
 }
 
 /** One party's demand for publishing capacity. */

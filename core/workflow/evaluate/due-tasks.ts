@@ -2,7 +2,7 @@
 // priority). All are counted, but only the first of each class are listed, so that the list stays short for a wide run.
 
 /** Maximum number of due tasks listed for each routing class. The others are listed once these have been sent. */
-const mostDue = 1_000;
+const maxListedDue = 1_000;
 
 /** The due tasks that one evaluation, or one block of it, has found. */
 export class DueTasks {
@@ -22,7 +22,7 @@ export class DueTasks {
   add(way: number, slot: number): void {
     if (way !== this.#way) this.#switchTo(way);
     this.#count += 1;
-    if (this.#count <= mostDue) this.#name(way, slot);
+    if (this.#count <= maxListedDue) this.#name(way, slot);
   }
 
   /** Appends what another collector found. */
@@ -32,7 +32,7 @@ export class DueTasks {
     for (const [way, count] of other.counts()) {
       const known = before.get(way) ?? 0;
       this.#counts.set(way, known + count);
-      if (known < mostDue) free.set(way, mostDue - known);
+      if (known < maxListedDue) free.set(way, maxListedDue - known);
     }
     if (free.size === 0) return;
     for (const [index, slot] of other.slots.entries()) {

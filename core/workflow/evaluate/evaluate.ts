@@ -26,7 +26,7 @@ import { hasEnded, slotStateAt } from '../state/slots.ts';
 import { visitMap } from './visit-map.ts';
 import { isPlain, visitTask } from './visit-task.ts';
 import { holdMap, visitRow, type Row } from './visit-row.ts';
-import { mostChanges, mostFetched, type Spot, type Walk } from './walk.ts';
+import { maxChangesPerEvaluation, maxFetchesPerEvaluation, type Spot, type Walk } from './walk.ts';
 
 const literal: Spot = { offset: 0, member: 0, stride: 1 };
 
@@ -109,7 +109,7 @@ function failureTaken(step: PlanStep, state: ElementState): ElementState {
 function isAdmitted(walk: Walk, step: PlanStep, spot: Spot): boolean {
   const at = step.index + spot.offset;
   if (walk.state.cancelled !== '' || walk.givenUp !== undefined || walk.state.admitted.has(at)) return true;
-  if (walk.changes.length >= mostChanges || walk.fetch.length >= mostFetched) return false;
+  if (walk.changes.length >= maxChangesPerEvaluation || walk.fetch.length >= maxFetchesPerEvaluation) return false;
   const judgement = walk.judge(step, spot.member, walk.states);
   if (judgement === 'Holds') walk.state.admitted.add(at);
   else if (judgement === 'Fails') walk.changes.push({ at, to: 'PassedOver' });

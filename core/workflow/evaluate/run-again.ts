@@ -4,7 +4,7 @@ import { limits } from '#core/base/limits.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
-import { makesListOfOnce, runsOnce } from '../state/runs-once.ts';
+import { feedsRunOnceMap, runsOnce } from '../state/runs-once.ts';
 import { readSlot } from '../state/slots.ts';
 import { TextsLeft, type LeftTexts } from '../state/left-texts.ts';
 import { ResultLost } from '../state/value-errors.ts';
@@ -20,7 +20,7 @@ function slotToRunAgain(
   error: unknown,
 ): number | undefined {
   if (!(error instanceof ResultLost) || cancelled !== '') return undefined;
-  if (runsOnce(error.step) || makesListOfOnce(plan, { maps }, { step: error.step.index, member: error.member }))
+  if (runsOnce(error.step) || feedsRunOnceMap(plan, { maps }, { step: error.step.index, member: error.member }))
     return undefined;
   const at = slotOf(plan, maps, error.step.index, error.member);
   const { state, lost } = readSlot(slots, at);

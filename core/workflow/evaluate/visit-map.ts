@@ -8,7 +8,7 @@ import { addToSummary, combinedState, newMemberSummary, type ElementState, type 
 import { exceedsInMap, stoppedMapState } from './failure-bound.ts';
 import { visitRow, type Row } from './visit-row.ts';
 import { visitPlainMembers, isPlain } from './visit-task.ts';
-import { mostChanges, type Spot, type Walk } from './walk.ts';
+import { maxChangesPerEvaluation, type Spot, type Walk } from './walk.ts';
 
 interface MapVisit {
   readonly spot: Spot;
@@ -41,7 +41,7 @@ function visitUnexpanded(walk: Walk, step: MapStep, { offset }: Spot, admission:
   if (admission !== 'Open') return admission === 'Closed' ? 'Waiting' : 'Skipped';
   if (walk.givenUp !== undefined) return 'Skipped';
   if (walk.state.cancelled !== '' && step.role === 'Member') return 'Cancelled';
-  if (walk.toExpand.length < mostChanges) walk.toExpand.push(step.index + offset);
+  if (walk.toExpand.length < maxChangesPerEvaluation) walk.toExpand.push(step.index + offset);
   return 'Active';
 }
 

@@ -5,7 +5,7 @@ import type { Admission } from './admission.ts';
 import type { Block, Blocks } from './blocks.ts';
 import { DueTasks } from './due-tasks.ts';
 import { mergeSummary, newMemberSummary, type MemberSummary } from './element-state.ts';
-import { mostChanges, mostFetched, type Walk } from './walk.ts';
+import { maxChangesPerEvaluation, maxFetchesPerEvaluation, type Walk } from './walk.ts';
 
 /** The members of one element that run in parallel. Their slots are in the same order as they are. */
 export interface Row {
@@ -79,7 +79,7 @@ function unfinishedOf({ changes, toExpand, fetch, runAgain }: Walk): number {
 
 /** Whether the evaluation has reached a limit, and so may have left something for the next one. */
 function isFull({ changes, toExpand, fetch }: Walk): boolean {
-  return Math.max(changes.length, toExpand.length) >= mostChanges || fetch.length >= mostFetched;
+  return Math.max(changes.length, toExpand.length) >= maxChangesPerEvaluation || fetch.length >= maxFetchesPerEvaluation;
 }
 
 /**

@@ -8,7 +8,7 @@ import { addToSummary, newMemberSummary, settledState, type ElementState, type M
 import { countedState } from './failure-bound.ts';
 import { dueTicks, readSlot, slotBytes, slotStateAt, slotStates, ticksAfter, ticksAt } from '../state/slots.ts';
 import type { ExpandedMap } from '../state/expanded-map.ts';
-import { mostChanges, type Walk } from './walk.ts';
+import { maxChangesPerEvaluation, type Walk } from './walk.ts';
 
 /** Whether a step is a regular task without condition and handlers. Most steps of a wide canvas are. */
 export function isPlain(step: PlanStep): step is TaskStep {
@@ -37,7 +37,7 @@ function visitWaiting(walk: Walk, step: TaskStep, at: number, admission: Admissi
   const dueAt = firstDueTicks(walk, step, at);
   if (dueAt > walk.nowTicks || countsFromDue(step)) {
     const change = { at, to: 'Scheduled', dueTicks: Math.max(dueAt, walk.nowTicks) } as const;
-    if (walk.changes.length < mostChanges) walk.changes.push(change);
+    if (walk.changes.length < maxChangesPerEvaluation) walk.changes.push(change);
     return 'Active';
   }
   walk.due.add(dueWay(walk.alike, step, walk.state.slots, at), at);

@@ -8,11 +8,11 @@ import type { LeftTexts } from '../state/left-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 
 /** Maximum number of slot changes in one evaluation, and of maps to expand. The rest follows in the next one. */
-export const mostChanges = 2_000;
+export const maxChangesPerEvaluation = 2_000;
 /**
  * Maximum number of conditions in one evaluation that may wait for results from the store. Others are evaluated later.
  */
-export const mostFetched = 200;
+export const maxFetchesPerEvaluation = 200;
 
 /** The input of an evaluation, and what it has found so far. */
 export interface Walk extends EvaluationContext {

@@ -13,7 +13,7 @@ interface MemberContext {
 }
 
 /** Limits the chain of parents, because Python parses it recursively. */
-const mostParents = 50;
+const maxParents = 50;
 
 /**
  * Returns the results that Celery's worker would record as children when it starts these elements, or undefined if one
@@ -74,7 +74,7 @@ function resultOf(step: PlanStep, place: MemberContext, parent: ResultTuple | nu
       return id === undefined ? undefined : [[id, parent], null];
     }
     case 'Chain':
-      return lastOf(step.members.slice(-mostParents), place, parent);
+      return lastOf(step.members.slice(-maxParents), place, parent);
     case 'Group':
       return groupOf(membersOf(step.members, place), parent);
     case 'Chord':

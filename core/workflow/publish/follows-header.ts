@@ -21,7 +21,7 @@ interface Follows {
 }
 
 /** Each message of a chain lists the steps after it, so their total size grows with the square of its length. */
-const mostNamed = 100;
+const maxListedSteps = 100;
 
 /** Memoized by step, which all members of a map share. */
 const known = new WeakMap<TaskStep, Follows>();
@@ -30,7 +30,7 @@ const known = new WeakMap<TaskStep, Follows>();
 export function followsHeaderOf(
   plan: Plan,
   { step, member }: { readonly step: TaskStep; readonly member: number },
-  mostChildrenBytes = 0,
+  maxChildrenBytes = 0,
 ): Headers {
   const { counts, next, links, named } = known.get(step) ?? followsOf(plan, step);
   known.set(step, { counts, next, links, named });
@@ -39,12 +39,12 @@ export function followsHeaderOf(
   const textOf = (started: readonly number[]): string | undefined => {
     const children = plan.sent === undefined || started.length === 0 ? undefined : childrenOf(plan, started, member);
     const text = children && JSON.stringify(children);
-    return text === undefined || isLongerThan(text, mostChildrenBytes) ? undefined : text;
+    return text === undefined || isLongerThan(text, maxChildrenBytes) ? undefined : text;
   };
   const children = defined({ children_by_callbacks: textOf(links), children_by_chain: textOf(next) });
   const ids = plan.sent === undefined ? [] : named.map((index) => resultIdOf(plan, index, member));
   const idsText = ids.some((id) => id !== null) ? JSON.stringify(ids) : undefined;
-  const chainIds = idsText === undefined || isLongerThan(idsText, mostChildrenBytes) ? {} : { chain_ids: idsText };
+  const chainIds = idsText === undefined || isLongerThan(idsText, maxChildrenBytes) ? {} : { chain_ids: idsText };
   return [[followsHeader, stringifyJson({ ...counts, ...children, ...chainIds })]];
 }
 
@@ -57,6 +57,6 @@ function followsOf(plan: Plan, step: TaskStep): Follows {
   };
   // An empty header sends nothing, so its body begins at once.
   const next = rest.find((index) => !isEmptyGroup(stepAt(plan, index)));
-  const named = rest.length > mostNamed ? [] : rest;
+  const named = rest.length > maxListedSteps ? [] : rest;
   return { counts, next: next === undefined ? rest.slice(0, 1) : [next], links, named };
 }

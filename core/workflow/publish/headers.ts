@@ -4,7 +4,7 @@ import { sentMessageOf, type Plan, type TaskStep } from '#core/canvas/plan.ts';
 import { headerFields, joinedHeaders, type HeaderFields } from '#core/celery/client-headers.ts';
 import { joinHeader, type Join } from '#core/celery/join-header.ts';
 import { cacheFolderOf, valuesAboveHeader, valuesInHeader } from '#core/celery/large-value.ts';
-import { keyHeader, mostDeathsHeader, nameWorkerHeader, onLostHeader } from '#core/celery/task-message.ts';
+import { keyHeader, maxDeathsHeader, nameWorkerHeader, onLostHeader } from '#core/celery/task-message.ts';
 import type { TraceHeaders } from '#core/telemetry/trace.ts';
 import { escalatesAfterDeath } from '../decide/tried-again.ts';
 import type { StepMember } from '../state/expanded-map.ts';
@@ -30,7 +30,7 @@ export function headersOf(
 ): HeaderFields {
   const headers = new Map([...more, [keyHeader, stringifyJson(`${uid}/${index}/${member}`)]]);
   if (retry?.onLost === 'Fail') headers.set(onLostHeader, stringifyJson('Fail'));
-  if (escalatesAfterDeath(retry, { attempt, retries: attempt - lost })) headers.set(mostDeathsHeader, stringifyJson(1));
+  if (escalatesAfterDeath(retry, { attempt, retries: attempt - lost })) headers.set(maxDeathsHeader, stringifyJson(1));
   setStoring(headers, { valuesAbove, join, binary }, cache && cacheFolderOf(uid, index, member));
   if (cache !== undefined) headers.set(nameWorkerHeader, stringifyJson(true));
   if (trace !== undefined) addTrace(headers, trace);

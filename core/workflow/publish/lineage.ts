@@ -76,7 +76,7 @@ function latestOf(view: View, steps: readonly number[], member: number): StepMem
  * Maximum number of members at the end of a wide header that are compared, because each task of a wide body repeats the
  * search.
  */
-const mostCompared = 32;
+const maxCompared = 32;
 
 function latest(
   view: View,
@@ -85,7 +85,7 @@ function latest(
 ): StepMember | undefined {
   const ticksOf = (at: StepMember): number => ticksAt(view.state.slots, slotAt(view, at));
   let found: StepMember | undefined;
-  for (let index = Math.max(0, length - mostCompared); index < length; index += 1) {
+  for (let index = Math.max(0, length - maxCompared); index < length; index += 1) {
     const each = lastAt(index);
     if (each !== undefined && (found === undefined || ticksOf(each) >= ticksOf(found))) found = each;
   }

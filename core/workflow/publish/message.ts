@@ -49,7 +49,7 @@ export interface MessageForm {
   /** The result becomes part of a list, and goes to the value store if that list is too long. */
   readonly join?: Join;
   /** Maximum size in a header of the ids of what follows a task. If absent, they are left out. */
-  readonly mostChildrenBytes?: number;
+  readonly maxChildrenBytes?: number;
   /** Provides the trace context of an attempt within the trace of the run. Absent if tracing is off. */
   readonly trace?: { headersOf(id: TaskId): TraceHeaders };
 }
@@ -185,7 +185,7 @@ function commonOf(
     ...headersOf({ uid: run.uid, plan }, due, {
       ...{ slot, valuesAbove: form.valuesAbove, join: form.join },
       more: [
-        ...(form.carriesErrbacks ? followsHeaderOf(plan, due, form.mostChildrenBytes) : []),
+        ...(form.carriesErrbacks ? followsHeaderOf(plan, due, form.maxChildrenBytes) : []),
         ...(due.call.form === 'Plain' ? valueHeadersOf(plan, step, due.call.call) : []),
       ],
       trace: form.trace?.headersOf(taskIdOf(run, { step: step.index, member, attempt: slot.attempt })),

@@ -8,7 +8,7 @@ import { cachedFlag, isCachedAt, slotBytes, slotStates, ticksAt, type Slots } fr
 import { packCodes, unpackCodes } from '../state/packed-codes.ts';
 import { hasInnerMaps, type ExpandedMaps } from '../state/expanded-map.ts';
 import {
-  mostSlots,
+  maxCheckpointSlots,
   packGroups,
   packManyMaps,
   packMaps,
@@ -49,8 +49,8 @@ export interface CheckpointSource extends Omit<Checkpoint, 'digestStart'> {
  * it.
  */
 const [usualVersion, nestedVersion, groupedVersion] = [2, 3, 4];
-const mostBytes = Math.floor((limits.checkpointBytes * 3) / 4);
-const mostRounds = 4096;
+const maxBytes = Math.floor((limits.checkpointBytes * 3) / 4);
+const maxRounds = 4096;
 const cancelWords: readonly Cancelled[] = ['', 'Cancelled', 'DeadlineExceeded'];
 
 /**
@@ -94,7 +94,7 @@ function encoded(run: CheckpointSource, keepsHits: boolean): string | undefined 
   if (version === groupedVersion) packGroups(numbers, run.maps);
   addSlots(numbers, run, keepsHits);
   numbers.bytes.push(...checksumOf(run.uid, numbers.bytes));
-  return numbers.bytes.length > mostBytes ? undefined : encodeBase64Url(numbers.bytes);
+  return numbers.bytes.length > maxBytes ? undefined : encodeBase64Url(numbers.bytes);
 }
 
 function versionFor(maps: ExpandedMaps): number {
@@ -137,12 +137,12 @@ function readCheckpoint(bytes: Uint8Array, uid: string): Checkpoint | undefined 
   if (version < usualVersion || version > groupedVersion) return undefined;
   const digestStart = numbers.take(0xffffffff).toString(16).padStart(8, '0');
   const rev = numbers.take();
-  const round = numbers.take(mostRounds);
-  const retried = numbers.take(mostRounds);
+  const round = numbers.take(maxRounds);
+  const retried = numbers.take(maxRounds);
   const planVersion = numbers.take(0xffff);
   const cancelled = cancelWords[numbers.take(cancelWords.length - 1)] ?? '';
   const begunAtMs = numbers.take();
-  const roundsAt = Array.from({ length: numbers.take(mostRounds) }, () => numbers.take(0xffffffff));
+  const roundsAt = Array.from({ length: numbers.take(maxRounds) }, () => numbers.take(0xffffffff));
   const plain = version === usualVersion ? unpackMaps(numbers) : unpackManyMaps(numbers);
   const maps = version === groupedVersion ? unpackGroups(numbers, plain) : plain;
   const slots = takeSlots(numbers, roundsAt);
@@ -150,8 +150,8 @@ function readCheckpoint(bytes: Uint8Array, uid: string): Checkpoint | undefined 
 }
 
 function takeSlots(numbers: UnpackedNumbers, roundsAt: readonly number[]): Slots {
-  const ends = unpackCodes(numbers, mostSlots, roundsAt.length * words + words - 1);
-  const attempts = unpackCodes(numbers, mostSlots, 0xffff);
+  const ends = unpackCodes(numbers, maxCheckpointSlots, roundsAt.length * words + words - 1);
+  const attempts = unpackCodes(numbers, maxCheckpointSlots, 0xffff);
   if (attempts.length !== ends.length || !numbers.isAtEnd) throw new UnpackError('the slots are not as many as said');
   const slots = new Uint8Array(ends.length * slotBytes);
   const view = new DataView(slots.buffer);

@@ -17,7 +17,7 @@ import type { Evaluation } from '../evaluate/evaluation.ts';
 import { begunMapAt, memberAt } from '../state/begun-map.ts';
 import { forEachSlotOf, forEachTaskSlot, slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
-import { holdsOnce, runsOnce } from '../state/runs-once.ts';
+import { containsRunOnceTask, runsOnce } from '../state/runs-once.ts';
 import { isInFlight, readSlot, slotStateAt } from '../state/slots.ts';
 
 /** What must be redone to restore the lost values. */
@@ -218,7 +218,7 @@ function hasInput(search: Search, { input }: Pick<PlanStep, 'input'>, member: nu
 }
 
 function hasItems(search: Search, map: PlanStep, member: number): boolean {
-  if (map.kind !== 'Map' || !takesInput(map) || holdsOnce(search.plan, map) || hasList(search, map, member))
+  if (map.kind !== 'Map' || !takesInput(map) || containsRunOnceTask(search.plan, map) || hasList(search, map, member))
     return true;
   search.folded.add(slotOf(search.plan, search.state.maps, map.index, member));
   return false;

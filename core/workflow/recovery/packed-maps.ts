@@ -6,7 +6,7 @@ import { endOf, mapsInOrder, type ExpandedMap, type ExpandedMaps } from '../stat
 import { decodeGroups } from '../state/item-groups.ts';
 
 /** More slots than any run has. A checkpoint that claims more is corrupt. */
-export const mostSlots = 2 ** 21;
+export const maxCheckpointSlots = 2 ** 21;
 
 /** Writes each map as four numbers. */
 export function packMaps(numbers: PackedNumbers, maps: ExpandedMaps): void {
@@ -16,9 +16,9 @@ export function packMaps(numbers: PackedNumbers, maps: ExpandedMaps): void {
 
 export function unpackMaps(numbers: UnpackedNumbers): ExpandedMaps {
   const maps = new Map<number, ExpandedMap>();
-  for (let left = numbers.take(mostSlots); left > 0; left -= 1) {
-    const slot = numbers.take(mostSlots);
-    maps.set(slot, { base: numbers.take(mostSlots), count: numbers.take(mostSlots), width: numbers.take(mostSlots) });
+  for (let left = numbers.take(maxCheckpointSlots); left > 0; left -= 1) {
+    const slot = numbers.take(maxCheckpointSlots);
+    maps.set(slot, { base: numbers.take(maxCheckpointSlots), count: numbers.take(maxCheckpointSlots), width: numbers.take(maxCheckpointSlots) });
   }
   return maps;
 }
@@ -46,14 +46,14 @@ export function packManyMaps(numbers: PackedNumbers, maps: ExpandedMaps): void {
 export function unpackManyMaps(numbers: UnpackedNumbers): ExpandedMaps {
   const maps = new Map<number, ExpandedMap>();
   let [slot, last] = [0, none];
-  for (let left = numbers.take(mostSlots); left > 0; left -= 1) {
-    const word = numbers.take(mostSlots * flags);
+  for (let left = numbers.take(maxCheckpointSlots); left > 0; left -= 1) {
+    const word = numbers.take(maxCheckpointSlots * flags);
     slot += Math.floor(word / flags) * ((word & backwards) === 0 ? 1 : -1);
-    const count = numbers.take(mostSlots);
+    const count = numbers.take(maxCheckpointSlots);
     const [base, width] =
-      (word & irregular) === 0 ? [endOf(last), last.width] : [numbers.take(mostSlots), numbers.take(mostSlots)];
+      (word & irregular) === 0 ? [endOf(last), last.width] : [numbers.take(maxCheckpointSlots), numbers.take(maxCheckpointSlots)];
     last = { base, count, width };
-    if (slot < 0 || endOf(last) > mostSlots) throw new UnpackError(`map ${slot} lies outside of the slots`);
+    if (slot < 0 || endOf(last) > maxCheckpointSlots) throw new UnpackError(`map ${slot} lies outside of the slots`);
     maps.set(slot, last);
   }
   return maps;

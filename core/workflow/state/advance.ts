@@ -207,7 +207,7 @@ function withExpansions(maps: ExpandedMaps, expansions: readonly Expansion[]): E
 /** Grows the slots with zeros, as `SETRANGE` grows a string in Redis. A slot of zeros is a waiting one. */
 function expandedSlots(slots: Slots, expansions: readonly Expansion[]): Slots {
   const size = expansions.reduce(
-    (most, { base, count, width }) => Math.max(most, (base + count * width) * slotBytes),
+    (max, { base, count, width }) => Math.max(max, (base + count * width) * slotBytes),
     0,
   );
   if (size <= slots.length) return slots;

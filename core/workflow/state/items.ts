@@ -91,11 +91,11 @@ export function itemsOfLists(map: MapStep, counts: readonly number[], grouping?:
   counts.forEach((count, list) => (ends[list] = (ends[list - 1] ?? 0) + count));
   // Items are requested in order, so caching one parsed list for each group is enough.
   const parsed = new Map<number, readonly JsonText[]>();
-  const most = grouping === undefined ? 1 : groupCount;
+  const maxCachedLists = grouping === undefined ? 1 : groupCount;
   const parse = (list: number, input: MapInput): readonly JsonText[] | LeftTexts => {
     const text = input.member(list);
     if (typeof text !== 'string') return text;
-    if (parsed.size >= most) parsed.clear();
+    if (parsed.size >= maxCachedLists) parsed.clear();
     const items = listItems(text) ?? [];
     parsed.set(list, items);
     return items;

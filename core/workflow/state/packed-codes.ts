@@ -29,7 +29,7 @@ const paletteSizes = [1, 2, 4, 16] as const;
  */
 export function packCodes(numbers: PackedNumbers, codes: Uint16Array): void {
   // Tables for all 65,536 codes would cost more than packing a small run.
-  const tableSize = codes.reduce((most, code) => Math.max(most, code), 0) + 1;
+  const tableSize = codes.reduce((max, code) => Math.max(max, code), 0) + 1;
   const frequent = byFrequency(codes, tableSize);
   const enough = paletteSizes.findIndex((kinds) => kinds >= frequent.length);
   const ways = paletteSizes
@@ -132,11 +132,11 @@ function widthOf(kinds: number): number {
 }
 
 /** Reads what `packCodes` wrote. Throws `UnpackError` for more than `maxCount` codes, and for one above `maxCode`. */
-export function unpackCodes(numbers: UnpackedNumbers, mostCodes: number, mostCode: number): Uint16Array {
-  const codes = new Uint16Array(numbers.take(mostCodes));
+export function unpackCodes(numbers: UnpackedNumbers, maxCount: number, maxCode: number): Uint16Array {
+  const codes = new Uint16Array(numbers.take(maxCount));
   for (let at = 0; at < codes.length;) {
     const count = numbers.take(codes.length - at);
-    const palette = Array.from({ length: numbers.take(groupSize) }, () => numbers.take(mostCode));
+    const palette = Array.from({ length: numbers.take(groupSize) }, () => numbers.take(maxCode));
     if (count === 0 || palette.length === 0) throw new UnpackError(`a stretch of ${count} of ${palette.length} kinds`);
     unpackStretch(numbers, codes.subarray(at, at + count), palette);
     at += count;
@@ -144,7 +144,7 @@ export function unpackCodes(numbers: UnpackedNumbers, mostCodes: number, mostCod
   let at = 0;
   for (let gap = numbers.take(codes.length); gap > 0; gap = numbers.take(codes.length - at)) {
     at += gap - 1;
-    codes[at] = numbers.take(mostCode);
+    codes[at] = numbers.take(maxCode);
   }
   return codes;
 }

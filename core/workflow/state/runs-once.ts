@@ -15,14 +15,14 @@ export function runsOnce(step: PlanStep): boolean {
  * Whether a map contains a task that must run only once. The list of such a map cannot change after it is expanded: a
  * new list would run all members again.
  */
-export function holdsOnce({ steps }: Plan, { each, width }: MapStep): boolean {
+export function containsRunOnceTask({ steps }: Plan, { each, width }: MapStep): boolean {
   return steps.slice(each, each + width).some(runsOnce);
 }
 
 /** Whether the list of such a map, which is already expanded, depends on the result of this member of a step. */
-export function makesListOfOnce(plan: Plan, { maps }: Pick<RunState, 'maps'>, { step, member }: StepMember): boolean {
+export function feedsRunOnceMap(plan: Plan, { maps }: Pick<RunState, 'maps'>, { step, member }: StepMember): boolean {
   return plan.steps.some((map) => {
-    if (map.kind !== 'Map' || map.over.from !== 'Input' || !holdsOnce(plan, map)) return false;
+    if (map.kind !== 'Map' || map.over.from !== 'Input' || !containsRunOnceTask(plan, map)) return false;
     const isInput = inputsOf(plan, map).some((input) => isWithin(plan, step, input));
     return isInput && begunMapAt(plan, maps, { step: map.index, member }) !== undefined;
   });

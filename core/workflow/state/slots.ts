@@ -177,7 +177,7 @@ export function writeSlot(slots: Slots, index: number, slot: Slot): void {
 /** A copy of the slots with the given ones replaced. It grows if needed. */
 export function withSlots(slots: Slots, changes: Iterable<readonly [index: number, slot: Slot]>): Slots {
   const list = [...changes];
-  const size = list.reduce((most, [index]) => Math.max(most, (index + 1) * slotBytes), slots.length);
+  const size = list.reduce((max, [index]) => Math.max(max, (index + 1) * slotBytes), slots.length);
   const next = new Uint8Array(size);
   next.set(slots);
   for (const [index, slot] of list) next.set(encodeSlot(slot), index * slotBytes);

@@ -20,7 +20,7 @@ export interface InMap {
 }
 
 /** Returns the items of a member with their values, each truncated to `maxLength`. Throws as `itemsOfMap` does. */
-export function itemsWithValues(view: View, { step, member }: InMap, mostCharacters: number): readonly ShownItem[] {
+export function itemsWithValues(view: View, { step, member }: InMap, maxCharacters: number): readonly ShownItem[] {
   const { plan, state } = view;
   const map = mapAt(plan, step.map);
   const items = itemsOfMap(plan, state, map, member);
@@ -29,7 +29,7 @@ export function itemsWithValues(view: View, { step, member }: InMap, mostCharact
   if (plan.sent !== undefined && map.over.from === 'Range') return indexes.map((index) => ({ index }));
   return indexes.map((index) => {
     const text = describedReferences(textOf(items.item(index)));
-    return { index, value: text.length <= mostCharacters ? text : `${cutText(text, mostCharacters)}…` };
+    return { index, value: text.length <= maxCharacters ? text : `${cutText(text, maxCharacters)}…` };
   });
 }
 
@@ -41,8 +41,8 @@ export function itemsWithoutValues(view: View, { step, member }: InMap): readonl
   const { plan, state } = view;
   const map = mapAt(plan, step.map);
   const expanded = state.maps.get(slotOf(plan, state.maps, map.index, member));
-  const leastCount = ((expanded?.count ?? 1) - 1) * (map.chunk ?? 1) + 1;
-  return indexesOf(view, map, member, leastCount).map((index) => ({ index }));
+  const minCount = ((expanded?.count ?? 1) - 1) * (map.chunk ?? 1) + 1;
+  return indexesOf(view, map, member, minCount).map((index) => ({ index }));
 }
 
 function indexesOf({ plan, state }: View, map: MapStep, member: number, count: number): readonly number[] {

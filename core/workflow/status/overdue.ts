@@ -46,9 +46,9 @@ export function overdueAttempts(view: RunView, nowTicks: number): OverdueAttempt
   const overdue: Overdue[] = [];
   let nextTicks = Infinity;
   for (const row of boundedRows(view.plan, view.state.maps)) {
-    const most = view.blocks?.members ?? row.count;
-    for (let first = 0; first < row.count; first += most) {
-      const found = boundsAt(view, { row, first, end: Math.min(row.count, first + most) }, nowTicks);
+    const blockSize = view.blocks?.members ?? row.count;
+    for (let first = 0; first < row.count; first += blockSize) {
+      const found = boundsAt(view, { row, first, end: Math.min(row.count, first + blockSize) }, nowTicks);
       nextTicks = Math.min(nextTicks, found.nextTicks);
       overdue.push(...(found.overdue ?? []));
     }

@@ -7,9 +7,9 @@ import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { chosenStopsIn, gistOfCause } from '#core/why/shown-cause.ts';
 
 /** Minimum interval between two writes of a status. The first and the last write do not wait for it. */
-export const leastPauseMs = 1_000;
+export const minStatusIntervalMs = 1_000;
 /** Any difference is written after this time at the latest. */
-const longestPauseMs = 600_000;
+const maxStatusIntervalMs = 600_000;
 /** Progress is worth a write when it has changed by this many percentage points. */
 const progressPoints = 5;
 
@@ -39,25 +39,25 @@ interface WriteTrigger {
  * thirty times, whatever its size.
  */
 const writeTriggers: readonly WriteTrigger[] = [
-  { is: hasTurned, pauseMs: () => leastPauseMs },
-  { is: (_shown, _next, { isAwaited }) => isAwaited === true, pauseMs: () => leastPauseMs },
-  { is: hasFallenSilent, pauseMs: () => leastPauseMs },
-  { is: hasOutlastedEstimate, pauseMs: () => leastPauseMs },
+  { is: hasTurned, pauseMs: () => minStatusIntervalMs },
+  { is: (_shown, _next, { isAwaited }) => isAwaited === true, pauseMs: () => minStatusIntervalMs },
+  { is: hasFallenSilent, pauseMs: () => minStatusIntervalMs },
+  { is: hasOutlastedEstimate, pauseMs: () => minStatusIntervalMs },
   { is: hasFirstRunning, pauseMs: () => 2_000 },
   // A user who has fixed something checks at once whether it helped.
   { is: isLetGo, pauseMs: () => 2_000 },
   { is: waitsForOthers, pauseMs: (ageMs) => between(2_000, ageMs / 3, 60_000) },
   // People who suspend a Workflow want to know when nothing runs any more.
   { is: hasDrainedWhileSuspended, pauseMs: () => 2_000 },
-  { is: hasProgressed, pauseMs: (ageMs) => between(leastPauseMs, (ageMs * 2) / 3, 5_000) },
+  { is: hasProgressed, pauseMs: (ageMs) => between(minStatusIntervalMs, (ageMs * 2) / 3, 5_000) },
   { is: hasHandled, pauseMs: (ageMs) => between(2_000, ageMs / 3, 60_000) },
-  { is: hasReported, pauseMs: (ageMs) => between(5_000, ageMs / 3, longestPauseMs) },
+  { is: hasReported, pauseMs: (ageMs) => between(5_000, ageMs / 3, maxStatusIntervalMs) },
   // The checkpoint is written with the status. If Redis loses everything, tasks that ended since then run again.
   {
     is: (shown, next) => next.done !== undefined && shown.done !== next.done,
-    pauseMs: (ageMs) => between(20_000, ageMs / 3, longestPauseMs),
+    pauseMs: (ageMs) => between(20_000, ageMs / 3, maxStatusIntervalMs),
   },
-  { is: differsAtAll, pauseMs: () => longestPauseMs },
+  { is: differsAtAll, pauseMs: () => maxStatusIntervalMs },
 ];
 
 /**
@@ -188,8 +188,8 @@ function differsAtAll(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   return next.total !== undefined && keys.some((key) => shown[key] !== next[key]);
 }
 
-function between(leastMs: number, ms: number, mostMs: number): number {
-  return Math.min(mostMs, Math.max(leastMs, ms));
+function between(minMs: number, ms: number, maxMs: number): number {
+  return Math.min(maxMs, Math.max(minMs, ms));
 }
 
 function percentDone({ done = 0, total = 0 }: WorkflowStatus): number {

@@ -11,7 +11,7 @@ import { ResultTooLarge } from '../state/value-errors.ts';
  * string.
  */
 export class BoundedList {
-  readonly #most: number;
+  readonly #maxLength: number;
   readonly #hasStore: boolean;
   readonly #path: string;
   readonly #values: string[] = [];
@@ -23,16 +23,16 @@ export class BoundedList {
     path: string,
   ) {
     this.#hasStore = hasValueStore;
-    this.#most = listCharacters;
+    this.#maxLength = listCharacters;
     this.#path = path;
   }
 
   /** Throws `ResultTooLarge`. */
   add(value: Found): void {
     this.#length += value.length + 2;
-    if (this.#length > this.#most) {
+    if (this.#length > this.#maxLength) {
       const wayOut = wayOutOfList(this.#hasStore);
-      throw new ResultTooLarge(`${this.#path}: its list of results is more than ${this.#most} bytes; ${wayOut}`);
+      throw new ResultTooLarge(`${this.#path}: its list of results is more than ${this.#maxLength} bytes; ${wayOut}`);
     }
     if (typeof value === 'string') this.#values.push(value);
     else for (const slot of value.slots) this.#left.push(slot);

@@ -7,7 +7,7 @@ import type { Found } from '../state/left-texts.ts';
 import type { BoundedList } from './bounded-list.ts';
 
 /** A worker reads a range in one call, which must not block Redis or fill the worker's memory. */
-const most = { fields: 1_000, length: 4 * 1024 * 1024 };
+const rangeLimits = { fields: 1_000, length: 4 * 1024 * 1024 };
 
 type Fields = [step: number, member: number, count: number, stepStride: number, memberStride: number];
 
@@ -29,7 +29,7 @@ export class RangedList {
   addKept(slot: number, length: number, only?: Stretch): void {
     const { step, member } = retainedFieldParts(this.#maps, slot);
     this.#length += length;
-    if (only === undefined && this.#length <= most.length && this.#extend(step, member)) return;
+    if (only === undefined && this.#length <= rangeLimits.length && this.#extend(step, member)) return;
     this.#close();
     [this.#open, this.#length] = [[step, member, 1, 0, 0], length];
     if (only !== undefined) this.#close(only);
@@ -50,7 +50,7 @@ export class RangedList {
     const [firstStep, firstMember, count, ...known] = this.#open;
     const [stepStride, memberStride] = count === 1 ? [step - firstStep, member - firstMember] : known;
     const isNext = step === firstStep + count * stepStride && member === firstMember + count * memberStride;
-    if (!isNext || count >= most.fields) return false;
+    if (!isNext || count >= rangeLimits.fields) return false;
     this.#open = [firstStep, firstMember, count + 1, stepStride, memberStride];
     return true;
   }

@@ -17,10 +17,10 @@ interface ScaleFormProps {
 /** Asks for the minimum and maximum replicas of an autoscaled pool, or the replica count of a fixed-size pool. */
 export function ScaleForm({ namespace, name, spec, close }: ScaleFormProps) {
   const { autoscaling, replicas = 1 } = spec;
-  const [least, setLeast] = useState(String(autoscaling?.minReplicas ?? 0));
-  const [most, setMost] = useState(String(autoscaling?.maxReplicas ?? replicas));
+  const [min, setMin] = useState(String(autoscaling?.minReplicas ?? 0));
+  const [max, setMax] = useState(String(autoscaling?.maxReplicas ?? replicas));
   const [refusal, setRefusal] = useState('');
-  const { path, change, command } = scalingOf({ namespace, name, spec }, Number(least), Number(most));
+  const { path, change, command } = scalingOf({ namespace, name, spec }, Number(min), Number(max));
   const save = (event: SyntheticEvent): void => {
     event.preventDefault();
     patch(path, { spec: change }).then(close, (error: unknown) => {
@@ -30,8 +30,8 @@ export function ScaleForm({ namespace, name, spec, close }: ScaleFormProps) {
   return (
     <Dialog title={`How many pods may ${name} have?`} close={close}>
       <form onSubmit={save} className="scale">
-        {autoscaling === undefined ? null : <NumberField label="At least" value={least} change={setLeast} />}
-        <NumberField label={autoscaling === undefined ? 'Pods' : 'At most'} value={most} change={setMost} />
+        {autoscaling === undefined ? null : <NumberField label="At least" value={min} change={setMin} />}
+        <NumberField label={autoscaling === undefined ? 'Pods' : 'At most'} value={max} change={setMax} />
         {refusal === '' ? null : (
           <p className="refused" role="alert">
             {refusal}
@@ -55,13 +55,13 @@ export function ScaleForm({ namespace, name, spec, close }: ScaleFormProps) {
  * Builds the patch and the equivalent command. A fixed-size pool uses the `scale` subresource, because a user may be
  * allowed to scale it without being allowed to edit it.
  */
-function scalingOf({ namespace, name, spec }: Omit<ScaleFormProps, 'close'>, least: number, most: number) {
+function scalingOf({ namespace, name, spec }: Omit<ScaleFormProps, 'close'>, min: number, max: number) {
   const pool = arpeggioPath('workerpools', namespace, name);
   if (spec.autoscaling === undefined) {
-    const command = `kubectl scale workerpool ${name} -n ${namespace} --replicas ${most}`;
-    return { path: `${pool}/scale`, change: { replicas: most }, command };
+    const command = `kubectl scale workerpool ${name} -n ${namespace} --replicas ${max}`;
+    return { path: `${pool}/scale`, change: { replicas: max }, command };
   }
-  const change = { autoscaling: { minReplicas: least, maxReplicas: most } };
+  const change = { autoscaling: { minReplicas: min, maxReplicas: max } };
   return { path: pool, change, command: patchCommand('workerpools', { namespace, name }, change) };
 }
 

@@ -21,27 +21,27 @@ const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 
 /** The maximum of an axis: the smallest round number that is at least the given value, and whose half is also round. */
-export function roundTop(most: number): number {
-  if (most <= 0) return 2;
-  const power = 10 ** Math.floor(Math.log10(most));
-  return Number((([1, 2, 4, 6, 8].find((factor) => factor * power >= most) ?? 10) * power).toPrecision(1));
+export function roundTop(maxValue: number): number {
+  if (maxValue <= 0) return 2;
+  const power = 10 ** Math.floor(Math.log10(maxValue));
+  return Number((([1, 2, 4, 6, 8].find((factor) => factor * power >= maxValue) ?? 10) * power).toPrecision(1));
 }
 
 /** The axis maximum for counts. It is at least 2, so that its half is an integer. */
-export function countTop(most: number): number {
-  return Math.max(2, roundTop(most));
+export function countTop(maxValue: number): number {
+  return Math.max(2, roundTop(maxValue));
 }
 
 /** The axis maximum for seconds, rounded in seconds, minutes, hours or days. */
-export function secondsTop(most: number): number {
-  if (most <= 0) return 2;
-  const unit = [86_400, 3_600, 60].find((each) => most > each) ?? 1;
-  return unit * roundTop(most / unit);
+export function secondsTop(maxValue: number): number {
+  if (maxValue <= 0) return 2;
+  const unit = [86_400, 3_600, 60].find((each) => maxValue > each) ?? 1;
+  return unit * roundTop(maxValue / unit);
 }
 
 /** The axis maximum for tasks per second. Low rates are rounded per minute, which is how they are displayed. */
-export function rateTop(most: number): number {
-  return most > 1 ? roundTop(most) : countTop(most * 60) / 60;
+export function rateTop(maxValue: number): number {
+  return maxValue > 1 ? roundTop(maxValue) : countTop(maxValue * 60) / 60;
 }
 
 /**
@@ -89,12 +89,12 @@ const tickSteps = [2, 5, 15, 30, 60, 120, 360, 720, 1_440, 2_880].map((minutes) 
 
 /** Up to four round times for the labels of the time axis. `offsetMs` is how far local time is ahead of UTC. */
 export function ticksOf({ fromMs, toMs }: Span, offsetMs: number): readonly number[] {
-  const everyMs = tickSteps.find((each) => (toMs - fromMs) / each <= 4) ?? 168 * HOUR;
-  const firstMs = Math.ceil((fromMs + offsetMs) / everyMs) * everyMs - offsetMs;
-  const count = Math.floor((toMs - firstMs) / everyMs) + 1;
+  const intervalMs = tickSteps.find((each) => (toMs - fromMs) / each <= 4) ?? 168 * HOUR;
+  const firstMs = Math.ceil((fromMs + offsetMs) / intervalMs) * intervalMs - offsetMs;
+  const count = Math.floor((toMs - firstMs) / intervalMs) + 1;
   // A tick at the very edge has no space for its label.
   const marginMs = (toMs - fromMs) * 0.05;
-  return Array.from({ length: count }, (_, index) => firstMs + index * everyMs).filter(
+  return Array.from({ length: count }, (_, index) => firstMs + index * intervalMs).filter(
     (atMs) => atMs - fromMs >= marginMs && toMs - atMs >= marginMs,
   );
 }

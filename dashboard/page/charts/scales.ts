@@ -5,7 +5,7 @@ import { countTop, rateTop, secondsTop } from './chart-model.ts';
 
 /** How an axis rounds its maximum and formats its values. */
 export interface Scale {
-  readonly topOf: (most: number) => number;
+  readonly topOf: (maxValue: number) => number;
   readonly wordsOf: (value: number) => string;
 }
 

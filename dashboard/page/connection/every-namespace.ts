@@ -4,7 +4,7 @@ import { asProblem } from './problem.ts';
 /**
  * Maximum number of concurrent requests. The server limits the requests of each user, and one namespace can be slow.
  */
-const atOnce = 6;
+const maxConcurrency = 6;
 
 /** Like `Promise.allSettled` over the subjects, with limited concurrency. The results are in input order. */
 export async function askEach<Subject, Answer>(
@@ -19,7 +19,7 @@ export async function askEach<Subject, Answer>(
       [answers[index]] = await Promise.allSettled([ask(subject)]);
     }
   };
-  await Promise.all(Array.from({ length: atOnce }, work));
+  await Promise.all(Array.from({ length: maxConcurrency }, work));
   return answers;
 }
 
@@ -27,7 +27,7 @@ export async function askEach<Subject, Answer>(
  * Reads a list in each namespace and concatenates the results. A namespace that fails is skipped, for example because
  * the user lacks permission or its Redis is down. Rejects only if all namespaces fail.
  */
-export async function readEvery<Item>(
+export async function readAcrossNamespaces<Item>(
   namespaces: readonly string[],
   read: (namespace: string) => Promise<readonly Item[]>,
 ): Promise<readonly Item[]> {

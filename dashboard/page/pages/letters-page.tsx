@@ -6,7 +6,7 @@ import { allLettersActions, letterActions, readLetters, type Letter } from '../a
 import type { Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
 import { useCell } from '../connection/cell.ts';
-import { readEvery } from '../connection/every-namespace.ts';
+import { readAcrossNamespaces } from '../connection/every-namespace.ts';
 import { lists } from '../connection/live.ts';
 import { mayChangeIn, SessionContext, useMayChange } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
@@ -16,7 +16,7 @@ import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
 
 /** Maximum number of dead letters that are rendered. The filter and the bulk actions also cover the others. */
-const MOST = 200;
+const MAX_CARDS = 200;
 const REFRESH_MS = 10_000;
 
 export function LettersPage({ place }: { readonly place: Route }) {
@@ -27,7 +27,7 @@ export function LettersPage({ place }: { readonly place: Route }) {
   const namespaces = [...new Set(full.map(({ namespace }) => namespace))];
   const { value, problem, reload } = useRemote(
     queues === undefined ? undefined : `letters ${namespaces.join(' ')}`,
-    (signal) => readEvery(namespaces, (name) => readLetters(name, {}, signal)),
+    (signal) => readAcrossNamespaces(namespaces, (name) => readLetters(name, {}, signal)),
     { everyMs: REFRESH_MS },
   );
   const shown = value?.filter((letter) => textOf(letter).includes(q.toLowerCase()));
@@ -69,15 +69,15 @@ function Letters({ letters, reload }: { readonly letters: readonly Letter[]; rea
         </p>
       </Notice>
     );
-  const newest = letters.toSorted((a, b) => (b.lastTime ?? '').localeCompare(a.lastTime ?? '')).slice(0, MOST);
+  const newest = letters.toSorted((a, b) => (b.lastTime ?? '').localeCompare(a.lastTime ?? '')).slice(0, MAX_CARDS);
   return (
     <>
       {newest.map((letter) => (
         <LetterCard key={`${letter.metadata.namespace} ${letter.metadata.name}`} letter={letter} done={reload} />
       ))}
-      {letters.length > MOST ? (
+      {letters.length > MAX_CARDS ? (
         <p className="faint">
-          These are the newest {MOST} of {letters.length.toLocaleString('en')}.
+          These are the newest {MAX_CARDS} of {letters.length.toLocaleString('en')}.
         </p>
       ) : null}
     </>

@@ -16,8 +16,8 @@ import { TaskOverview } from '../tasks/task-overview.tsx';
 import { StrayQueues } from '../waiting/stray-queues.tsx';
 import { useRunRows } from '../workflow/canvas-runs.ts';
 
-const MOST = 100;
-const MOST_SUFFERERS = 5;
+const MAX_ATTENTION_ITEMS = 100;
+const MAX_AFFECTED_LINKS = 5;
 
 export function OverviewPage() {
   const known = useCell(lists);
@@ -71,11 +71,11 @@ function Troubles({ troubles, definitions }: TroublesProps) {
     return (
       <>
         <ul className="attention">
-          {troubles.slice(0, MOST).map(({ key, ...trouble }) => (
+          {troubles.slice(0, MAX_ATTENTION_ITEMS).map(({ key, ...trouble }) => (
             <Trouble key={key} {...trouble} />
           ))}
         </ul>
-        {troubles.length > MOST ? <p className="faint">{(troubles.length - MOST).toLocaleString('en')} more</p> : null}
+        {troubles.length > MAX_ATTENTION_ITEMS ? <p className="faint">{(troubles.length - MAX_ATTENTION_ITEMS).toLocaleString('en')} more</p> : null}
         {unread}
       </>
     );
@@ -91,7 +91,7 @@ function Troubles({ troubles, definitions }: TroublesProps) {
 }
 
 function Trouble({ state, kind, name, namespace, why, href, since, sufferers }: Omit<Attention, 'key'>) {
-  const more = sufferers.length - MOST_SUFFERERS;
+  const more = sufferers.length - MAX_AFFECTED_LINKS;
   return (
     <li>
       <StateMark state={state} isAlone />
@@ -108,7 +108,7 @@ function Trouble({ state, kind, name, namespace, why, href, since, sufferers }: 
         {sufferers.length === 0 ? null : (
           <p>
             Also affects:{' '}
-            {sufferers.slice(0, MOST_SUFFERERS).map((each, at) => (
+            {sufferers.slice(0, MAX_AFFECTED_LINKS).map((each, at) => (
               <span key={`${each.kind} ${each.name}`}>
                 {at === 0 ? '' : ', '}
                 {each.kind.toLowerCase()} <a href={each.href}>{each.name}</a>

@@ -16,7 +16,7 @@ import { Took } from '../parts/took.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
 import { filterWorkflows, standings, standingWords, workflowFilterOf, type Standing } from '../rows/workflow-filter.ts';
 import { shownState } from '../text/state-signs.ts';
-import { MOST_CANVAS_RUNS, useRunRows, type RunRows } from '../workflow/canvas-runs.ts';
+import { MAX_CANVAS_RUNS, useRunRows, type RunRows } from '../workflow/canvas-runs.ts';
 import { useLiveRows } from '../workflow/read-progress.ts';
 
 const columns: readonly Column<WorkflowRow>[] = [
@@ -77,7 +77,7 @@ function NotAllRuns({ hasMore, problem }: Omit<RunRows, 'rows'>) {
   if (!hasMore) return null;
   return (
     <p className="faint">
-      Of the runs without a Workflow, the page shows and counts the newest {MOST_CANVAS_RUNS} live, failed and succeeded
+      Of the runs without a Workflow, the page shows and counts the newest {MAX_CANVAS_RUNS} live, failed and succeeded
       ones of each namespace. The filter finds the others.
     </p>
   );

@@ -1,13 +1,13 @@
 interface NotAllProps {
   readonly shown: number;
   /** Maximum number of items that are read from each namespace. */
-  readonly most: number;
+  readonly limit: number;
   /** The shell command that lists all items. */
   readonly command: string;
 }
 
 /** A notice below a list that has reached its limit, which says that there may be more items. */
-export function NotAll({ shown, most, command }: NotAllProps) {
+export function NotAll({ shown, limit: most, command }: NotAllProps) {
   if (shown < most) return null;
   return (
     <p className="faint">

@@ -92,9 +92,9 @@ function untroubledState({ seen, desired }: PoolRow, why: Why): string {
   return holdsUp(why) ? 'QueuePaused' : 'Ready';
 }
 
-const mostCharacters = 1_200;
+const maxCharacters = 1_200;
 
 export function shown(why: Why): Why {
   const others = why.others === undefined ? {} : { others: why.others.map(shown) };
-  return { ...why, sentence: cutText(plainLine(why.sentence), mostCharacters), ...others };
+  return { ...why, sentence: cutText(plainLine(why.sentence), maxCharacters), ...others };
 }

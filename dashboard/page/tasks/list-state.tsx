@@ -31,7 +31,7 @@ export function ListState<Item>({ list: { value, problem, reload }, what, comman
   );
 }
 
-const MOST_WARNINGS = 3;
+const MAX_VISIBLE_WARNINGS = 3;
 
 /** Warnings about missing or stale data. All but the first few are collapsed. */
 export function Lacks({ warnings }: { readonly warnings: readonly string[] }) {
@@ -39,11 +39,11 @@ export function Lacks({ warnings }: { readonly warnings: readonly string[] }) {
   const paragraphs = (texts: readonly string[]) => texts.map((text) => <p key={text}>{text}</p>);
   return (
     <div className="lacks" role="note">
-      {paragraphs(warnings.slice(0, MOST_WARNINGS))}
-      {warnings.length > MOST_WARNINGS ? (
+      {paragraphs(warnings.slice(0, MAX_VISIBLE_WARNINGS))}
+      {warnings.length > MAX_VISIBLE_WARNINGS ? (
         <details>
-          <summary>{warnings.length - MOST_WARNINGS} more</summary>
-          {paragraphs(warnings.slice(MOST_WARNINGS))}
+          <summary>{warnings.length - MAX_VISIBLE_WARNINGS} more</summary>
+          {paragraphs(warnings.slice(MAX_VISIBLE_WARNINGS))}
         </details>
       ) : null}
     </div>

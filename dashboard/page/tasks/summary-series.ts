@@ -6,7 +6,7 @@ import type { Moment, Span } from '../charts/chart-model.ts';
 type Summary = Pick<TaskSummaryFields, 'sinceTime' | 'stepSeconds' | 'series' | 'releases'>;
 
 /** Minimum number of steps in a chart, for a task that first ran only recently. */
-const LEAST_STEPS = 12;
+const MIN_STEPS = 12;
 
 /**
  * The time range of the charts. It starts with the summary or with the task's first attempt, and ends with the current
@@ -17,7 +17,7 @@ export function spanOf(summary: Summary, nowMs: number): Span {
   const stepMs = stepSeconds * 1_000;
   const lastMs = Math.max(nowMs, ...series.slice(-1).map(({ time }) => Date.parse(time)));
   const toMs = (Math.floor(lastMs / stepMs) + 1) * stepMs;
-  const beginMs = Math.min(Math.floor(firstMsOf(summary) / stepMs) * stepMs, toMs - LEAST_STEPS * stepMs);
+  const beginMs = Math.min(Math.floor(firstMsOf(summary) / stepMs) * stepMs, toMs - MIN_STEPS * stepMs);
   return { fromMs: Math.max(Date.parse(sinceTime), beginMs), toMs, stepMs };
 }
 

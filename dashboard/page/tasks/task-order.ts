@@ -44,15 +44,15 @@ type Summary = Pick<
  * A change of running time must reach both thresholds. Smaller ones are noise, especially for tasks of a few
  * milliseconds.
  */
-const [LEAST_RATIO, LEAST_SECONDS] = [1.2, 0.02];
+const [MIN_RATIO, MIN_SECONDS] = [1.2, 0.02];
 
 /** How the running time of a task changed with its newest release. Undefined if two releases cannot be compared. */
 export function changeOf({ sinceRelease }: Pick<Summary, 'sinceRelease'>): 'slower' | 'faster' | 'same' | undefined {
   if (sinceRelease === undefined) return undefined;
   const { beforeSeconds, afterSeconds } = sinceRelease;
-  if (Math.abs(afterSeconds - beforeSeconds) < LEAST_SECONDS) return 'same';
-  if (afterSeconds >= LEAST_RATIO * beforeSeconds) return 'slower';
-  return beforeSeconds >= LEAST_RATIO * afterSeconds ? 'faster' : 'same';
+  if (Math.abs(afterSeconds - beforeSeconds) < MIN_SECONDS) return 'same';
+  if (afterSeconds >= MIN_RATIO * beforeSeconds) return 'slower';
+  return beforeSeconds >= MIN_RATIO * afterSeconds ? 'faster' : 'same';
 }
 
 /** The sort orders of the Statistics page. Each is descending. */

@@ -2,7 +2,7 @@
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { addressOf, type Route } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-place.ts';
-import { readEvery } from '../connection/every-namespace.ts';
+import { readAcrossNamespaces } from '../connection/every-namespace.ts';
 import { useNamespaces } from '../connection/namespace.ts';
 import { listPath, readPage } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
@@ -12,7 +12,7 @@ import { Loading, Notice, ProblemNotice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
 import { mistakeOf, parametersOf } from './template-facts.ts';
 
-const MOST = 500;
+const MAX_TEMPLATES_PER_NAMESPACE = 500;
 const REFRESH_MS = 15_000;
 const listing = 'kubectl get awft -A';
 
@@ -21,7 +21,7 @@ export function TemplatesPage({ place }: { readonly place: Route }) {
   const { q = '' } = place.query;
   const { value, problem, reload } = useRemote(
     `templates ${namespaces.join(' ')}`,
-    (signal) => readEvery(namespaces, (namespace) => readTemplates(namespace, signal)),
+    (signal) => readAcrossNamespaces(namespaces, (namespace) => readTemplates(namespace, signal)),
     { everyMs: REFRESH_MS },
   );
   const shown = value?.filter(({ metadata }) => metadata.name.includes(q.toLowerCase()));
@@ -44,7 +44,7 @@ export function TemplatesPage({ place }: { readonly place: Route }) {
       ) : problem === undefined ? (
         <Loading what="templates" />
       ) : null}
-      <NotAll shown={value?.length ?? 0} most={MOST} command={listing} />
+      <NotAll shown={value?.length ?? 0} limit={MAX_TEMPLATES_PER_NAMESPACE} command={listing} />
     </section>
   );
 }
@@ -66,7 +66,7 @@ function Templates({
 }
 
 async function readTemplates(namespace: string, signal: AbortSignal): Promise<readonly WorkflowTemplate[]> {
-  return (await readPage<WorkflowTemplate>(`${listPath('workflowtemplates', namespace)}?limit=${MOST}`, signal)).items;
+  return (await readPage<WorkflowTemplate>(`${listPath('workflowtemplates', namespace)}?limit=${MAX_TEMPLATES_PER_NAMESPACE}`, signal)).items;
 }
 
 function TemplateCard({ template }: { readonly template: WorkflowTemplate }) {

@@ -3,7 +3,7 @@
 import { warningsIn } from '#core/base/http-warnings.ts';
 import { strayLabel, type Backlog } from '#core/queue-contents/show-backlog.ts';
 import { whyStray } from '#core/why/why-stray.ts';
-import { readEvery } from '../connection/every-namespace.ts';
+import { readAcrossNamespaces } from '../connection/every-namespace.ts';
 import { dataPath, request } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Diagnosis } from '../parts/why-lines.tsx';
@@ -12,24 +12,24 @@ import type { Why } from '#core/why/why.ts';
 
 /** The interval is long, because each request scans the keys of Redis. */
 const RENEW_MS = 300_000;
-const MOST = 10;
+const MAX_WARNINGS = 10;
 
 /** Renders nothing if there are no warnings. */
 export function StrayQueues() {
   const namespaces = useNamespacesWithQueues();
   const { value: warnings = [] } = useRemote(
     namespaces && `strays ${namespaces.join(' ')}`,
-    (signal) => readEvery(namespaces ?? [], (namespace) => readStrayWarnings(namespace, signal)),
+    (signal) => readAcrossNamespaces(namespaces ?? [], (namespace) => readStrayWarnings(namespace, signal)),
     { everyMs: RENEW_MS },
   );
   if (warnings.length === 0) return null;
   return (
     <>
       <h2>Queues without a TaskQueue</h2>
-      {warnings.slice(0, MOST).map((why) => (
+      {warnings.slice(0, MAX_WARNINGS).map((why) => (
         <Diagnosis key={why.sentence} why={why} />
       ))}
-      {warnings.length > MOST ? <p className="faint">{warnings.length - MOST} more</p> : null}
+      {warnings.length > MAX_WARNINGS ? <p className="faint">{warnings.length - MAX_WARNINGS} more</p> : null}
     </>
   );
 }

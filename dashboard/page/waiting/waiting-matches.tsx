@@ -15,7 +15,7 @@ import { selectorOf } from '../tasks/task-selector.ts';
 import { dropAction, droppedWords } from './drop-action.ts';
 import { waitingPages } from './waiting-pages.ts';
 
-const MOST = 5;
+const MAX_MATCHES = 5;
 
 interface Matches {
   readonly items: readonly QueuedTask[];
@@ -54,7 +54,7 @@ function Search({ selector }: { readonly selector: string }) {
       </p>
       <Lacks warnings={value?.warnings ?? []} />
       <ul>
-        {value?.items.slice(0, MOST).map((task, at) => (
+        {value?.items.slice(0, MAX_MATCHES).map((task, at) => (
           <Match key={`${task.metadata.uid} ${at}`} task={task} dropped={(count) => again(droppedWords(count))} />
         ))}
       </ul>
@@ -63,7 +63,7 @@ function Search({ selector }: { readonly selector: string }) {
 }
 
 function headOf({ items, warnings }: Matches): string {
-  if (items.length > MOST) return `More than ${MOST} such tasks wait. These are the first.`;
+  if (items.length > MAX_MATCHES) return `More than ${MAX_MATCHES} such tasks wait. These are the first.`;
   if (items.length > 0) return items.length === 1 ? 'This task waits.' : 'These tasks wait.';
   return warnings.length === 0 ? 'No such task waits in a TaskQueue.' : 'Not all waiting tasks could be searched.';
 }
@@ -96,9 +96,9 @@ async function searchAll(namespaces: readonly string[], selector: string, signal
   await askEach(namespaces, async (namespace) => {
     const where = namespaces.length > 1 ? `${namespace}: ` : '';
     try {
-      for await (const page of waitingPages({ namespace, selector, limit: MOST + 1 }, { signal })) {
+      for await (const page of waitingPages({ namespace, selector, limit: MAX_MATCHES + 1 }, { signal })) {
         warnings.push(...page.warnings.map((warning) => where + warning));
-        if (items.push(...page.items) > MOST) break;
+        if (items.push(...page.items) > MAX_MATCHES) break;
       }
     } catch (error) {
       warnings.push(where + asProblem(error).message);

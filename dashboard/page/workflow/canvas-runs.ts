@@ -18,7 +18,7 @@ import { canvasRunSelectors, namespacesWithCanvasRuns, withCanvasRuns } from '..
  * Maximum number of live runs, of failed runs and of succeeded runs that are read from each namespace. A search finds
  * the others.
  */
-export const MOST_CANVAS_RUNS = 200;
+export const MAX_CANVAS_RUNS = 200;
 const REFRESH_MS = 3_000;
 
 interface CanvasRunRows {
@@ -56,7 +56,7 @@ async function readRows(
     const pages = [];
     // Live runs are read first, so that a run that ends between the requests is read twice instead of being missed.
     for (const fieldSelector of selectors) {
-      const query = new URLSearchParams({ fieldSelector, limit: String(MOST_CANVAS_RUNS) });
+      const query = new URLSearchParams({ fieldSelector, limit: String(MAX_CANVAS_RUNS) });
       const path = `${dataPath('canvasruns', namespace)}?${query.toString()}`;
       let page = await readPage<ListedRun>(path, signal);
       // The data API ends a page after a time limit, even if it has found nothing yet.

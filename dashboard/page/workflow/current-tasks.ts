@@ -2,19 +2,19 @@
 // Workflow.
 import { useMemo } from 'react';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
-import { readEvery } from '../connection/every-namespace.ts';
+import { readAcrossNamespaces } from '../connection/every-namespace.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 
 export type CurrentTask = Pick<WorkflowTaskFields, 'workflow' | 'task' | 'taskId' | 'path' | 'worker'>;
 
 const REFRESH_MS = 5_000;
-const MOST = 500;
+const MAX_TASKS_PER_NAMESPACE = 500;
 
 /** The running tasks, keyed by `namespace/pod`. Namespaces whose tasks the user may not see are omitted. */
 export function useCurrentTasks(namespaces: readonly string[]): ReadonlyMap<string, readonly CurrentTask[]> {
   const key = namespaces.length === 0 ? undefined : namespaces.join(' ');
-  const { value } = useRemote(key, (signal) => readEvery(namespaces, (name) => runningIn(name, signal)), {
+  const { value } = useRemote(key, (signal) => readAcrossNamespaces(namespaces, (name) => runningIn(name, signal)), {
     everyMs: REFRESH_MS,
   });
   return useMemo(() => {
@@ -25,7 +25,7 @@ export function useCurrentTasks(namespaces: readonly string[]): ReadonlyMap<stri
 }
 
 async function runningIn(namespace: string, signal: AbortSignal): Promise<readonly (readonly [string, CurrentTask])[]> {
-  const query = new URLSearchParams({ fieldSelector: 'state=Running', limit: String(MOST) });
+  const query = new URLSearchParams({ fieldSelector: 'state=Running', limit: String(MAX_TASKS_PER_NAMESPACE) });
   const path = `${dataPath('workflowtasks', namespace)}?${query.toString()}`;
   const { items } = await readJson<{ items: readonly CurrentTask[] }>(path, signal);
   return items.map((task) => [`${namespace}/${task.worker ?? ''}`, task] as const);

@@ -34,7 +34,7 @@ export function Durations({ run }: { readonly run: PastRun }) {
   const key = steps.length === 0 ? undefined : `earlier ${metadata.uid} ${finishedAt}`;
   const { value, problem, reload } = useRemote(key, (signal) => readEarlierRuns(run, signal));
   if (key === undefined) return <p className="durations faint">No step has a duration.</p>;
-  const longest = Math.max(...steps.map(({ seconds }) => seconds), 0.001);
+  const maxSeconds = Math.max(...steps.map(({ seconds }) => seconds), 0.001);
   return (
     <div className="durations">
       <table aria-label="Durations">
@@ -49,7 +49,7 @@ export function Durations({ run }: { readonly run: PastRun }) {
         </thead>
         <tbody>
           {steps.map((step) => (
-            <StepRow key={step.path} step={step} earlier={value ?? []} share={step.seconds / longest} />
+            <StepRow key={step.path} step={step} earlier={value ?? []} share={step.seconds / maxSeconds} />
           ))}
         </tbody>
       </table>

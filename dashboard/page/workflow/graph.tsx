@@ -64,18 +64,18 @@ function Body(props: GraphProps) {
 
 function Chain(props: GraphProps) {
   const { element } = props;
-  const [most, setMost] = useState(MEMBERS_A_PAGE);
-  const left = element.children.length - most;
+  const [visibleCount, setVisibleCount] = useState(MEMBERS_A_PAGE);
+  const left = element.children.length - visibleCount;
   return (
     <ol className="chain" aria-label={element.name ?? 'one after the other'}>
-      {element.children.slice(0, most).map((child) => (
+      {element.children.slice(0, visibleCount).map((child) => (
         <li key={child.path}>
           <Graph {...props} element={child} />
         </li>
       ))}
       {left > 0 ? (
         <li>
-          <More left={left} show={() => setMost(most + MEMBERS_A_PAGE)} />
+          <More left={left} show={() => setVisibleCount(visibleCount + MEMBERS_A_PAGE)} />
         </li>
       ) : null}
     </ol>
@@ -130,9 +130,9 @@ function SideBySide({ members, ...props }: GroupProps) {
   const { standings } = props;
   const isLarge = members.length > UNFOLDED_MEMBERS;
   const [opened, setOpened] = useState<readonly GraphElement[]>();
-  const [most, setMost] = useState(MEMBERS_A_PAGE);
-  const shown = isLarge ? (opened ?? []).slice(0, most) : members;
-  const left = opened === undefined ? 0 : opened.length - most;
+  const [visibleCount, setVisibleCount] = useState(MEMBERS_A_PAGE);
+  const shown = isLarge ? (opened ?? []).slice(0, visibleCount) : members;
+  const left = opened === undefined ? 0 : opened.length - visibleCount;
   return (
     <div className="box">
       <BoxHead {...headOf(props, members)}>
@@ -143,7 +143,7 @@ function SideBySide({ members, ...props }: GroupProps) {
             aria-expanded={opened !== undefined}
             onClick={() => {
               setOpened(opened === undefined ? byUrgency(members, standings) : undefined);
-              setMost(MEMBERS_A_PAGE);
+              setVisibleCount(MEMBERS_A_PAGE);
             }}
           >
             {opened === undefined ? 'Open' : 'Fold'}
@@ -159,7 +159,7 @@ function SideBySide({ members, ...props }: GroupProps) {
           ))}
         </ul>
       )}
-      {left > 0 ? <More left={left} show={() => setMost(most + MEMBERS_A_PAGE)} /> : null}
+      {left > 0 ? <More left={left} show={() => setVisibleCount(visibleCount + MEMBERS_A_PAGE)} /> : null}
     </div>
   );
 }

@@ -31,8 +31,8 @@ export interface LogSearch {
 }
 
 /** Maximum number of pods to search. Each log is downloaded to the browser, and a pool may have a thousand pods. */
-const MOST_PODS = 50;
-const AT_ONCE = 4;
+const MAX_PODS = 50;
+const CONCURRENCY = 4;
 
 /** Returns the pod logs that contain the task id. */
 export async function searchLogs(
@@ -40,7 +40,7 @@ export async function searchLogs(
   taskId: string,
   read: (pod: string) => Promise<string>,
 ): Promise<LogSearch> {
-  const left = pods.slice(0, MOST_PODS);
+  const left = pods.slice(0, MAX_PODS);
   const asked = left.length;
   const found: PodLog[] = [];
   const problems: Problem[] = [];
@@ -53,7 +53,7 @@ export async function searchLogs(
       if (log.includes(taskId)) found.push({ pod, log });
     }
   };
-  await Promise.all(Array.from({ length: AT_ONCE }, search));
+  await Promise.all(Array.from({ length: CONCURRENCY }, search));
   found.sort((a, b) => a.pod.localeCompare(b.pod));
   return { found, asked, problem: problems.find(({ kind }) => kind !== 'Missing') };
 }

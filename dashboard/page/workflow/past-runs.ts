@@ -2,7 +2,7 @@
 // run's durations are compared.
 import { hasStepsOf, mayBeAlike } from '#core/history/usual-steps.ts';
 import type { PastWorkflowFields } from '#core/resources/queue-contents/past-workflow.ts';
-import { readEvery } from '../connection/every-namespace.ts';
+import { readAcrossNamespaces } from '../connection/every-namespace.ts';
 import { dataPath, readJson, readPage, type ItemPage } from '../connection/request.ts';
 import { earlierSelectorOf } from './past-search.ts';
 
@@ -12,13 +12,13 @@ export type PastRun = PastWorkflowFields & {
 };
 
 /** Maximum number of runs that are read from each namespace. */
-const MOST_PAST_RUNS = 2_000;
+const MAX_PAST_RUNS = 2_000;
 
 /**
  * The maximum number of earlier runs that a run is compared with, and of the candidates with the same tasks from which
  * they are picked.
  */
-const [MOST_COMPARED, MOST_SOUGHT] = [10, 100];
+const [MAX_COMPARED_RUNS, MAX_CANDIDATE_RUNS] = [10, 100];
 
 /**
  * The past runs in these namespaces that match the selector, most recently ended first. Rejects only if no namespace
@@ -29,8 +29,8 @@ export async function readPastRuns(
   fieldSelector: string,
   signal: AbortSignal,
 ): Promise<{ readonly runs: readonly PastRun[]; readonly mayGoOn: boolean }> {
-  const query = { fieldSelector, limit: String(MOST_PAST_RUNS) };
-  const pages = await readEvery(namespaces, async (namespace) => {
+  const query = { fieldSelector, limit: String(MAX_PAST_RUNS) };
+  const pages = await readAcrossNamespaces(namespaces, async (namespace) => {
     let page = await readRuns(namespace, query, signal);
     // The data API ends a page after a time limit, even if it has found nothing yet.
     while (page.items.length === 0 && page.next !== '')
@@ -47,10 +47,10 @@ export async function readPastRuns(
 export async function readEarlierRuns(run: PastRun, signal: AbortSignal): Promise<readonly PastRun[]> {
   const { namespace, uid } = run.metadata;
   const fieldSelector = earlierSelectorOf(run.tasks, run.finishedAt);
-  const { items } = await readRuns(namespace, { fieldSelector, limit: String(MOST_SOUGHT) }, signal);
+  const { items } = await readRuns(namespace, { fieldSelector, limit: String(MAX_CANDIDATE_RUNS) }, signal);
   const alike = items.filter((other) => other.metadata.uid !== uid && mayBeAlike(run, other));
-  const names = alike.slice(0, MOST_COMPARED).map(({ metadata }) => metadata.name);
-  const whole = await readEvery(names, async (name) => [
+  const names = alike.slice(0, MAX_COMPARED_RUNS).map(({ metadata }) => metadata.name);
+  const whole = await readAcrossNamespaces(names, async (name) => [
     await readJson<PastRun>(dataPath('pastworkflows', namespace, name), signal),
   ]);
   return whole.filter((other) => hasStepsOf(run, other));

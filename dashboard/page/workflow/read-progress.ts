@@ -24,7 +24,7 @@ const FEW_TASKS = 20;
 /**
  * Maximum number of rows that get live progress, because the data API reads all state slots of a run for each response.
  */
-const MOST_ROWS = 10;
+const MAX_LIVE_ROWS = 10;
 const REFRESH_MS = 5_000;
 
 function readProgress(namespace: string, name: string, signal: AbortSignal): Promise<WorkflowProgressFields> {
@@ -43,7 +43,7 @@ export async function liveRun(workflow: Workflow, signal: AbortSignal): Promise<
 
 /** Returns the rows, with live counts for the first few large runs that are in progress. */
 export function useLiveRows(rows: readonly WorkflowRow[]): readonly WorkflowRow[] {
-  const large = rows.filter(({ state, total }) => isUnderWay(state) && total > FEW_TASKS).slice(0, MOST_ROWS);
+  const large = rows.filter(({ state, total }) => isUnderWay(state) && total > FEW_TASKS).slice(0, MAX_LIVE_ROWS);
   const runKeys = large.map(({ namespace, name }) => `${namespace}/${name}`);
   const read = async (signal: AbortSignal) => {
     const answers = await askEach(runKeys, (runKey) => readProgress(...(runKey.split('/') as [string, string]), signal));

@@ -16,7 +16,7 @@ export interface TaskQuestion {
   /** Restricts the list to the tasks of one step, such as the members of a map. */
   readonly path?: string | undefined;
   readonly isFailedFirst?: boolean;
-  readonly most: number;
+  readonly limit: number;
 }
 
 interface TaskList {
@@ -33,8 +33,8 @@ export function useRunTasks(question: TaskQuestion, everyMs: number | undefined)
 }
 
 /** The single task of a step. Undefined for a step inside a map, and for a user who may not list tasks. */
-export function useStepTask(step: Omit<TaskQuestion, 'most'> | undefined, isOver: boolean): RunTask | undefined {
-  const read = async (signal: AbortSignal) => step && readTasks({ ...step, most: 2 }, signal);
+export function useStepTask(step: Omit<TaskQuestion, 'limit'> | undefined, isOver: boolean): RunTask | undefined {
+  const read = async (signal: AbortSignal) => step && readTasks({ ...step, limit: 2 }, signal);
   const { value } = useRemote(step && JSON.stringify(step), read, {
     version: isOver,
     everyMs: isOver ? undefined : REFRESH_MS,
@@ -43,7 +43,7 @@ export function useStepTask(step: Omit<TaskQuestion, 'most'> | undefined, isOver
 }
 
 async function readTasks(question: TaskQuestion, signal: AbortSignal): Promise<TaskPages> {
-  const { namespace, workflow, state, path, isFailedFirst = false, most } = question;
+  const { namespace, workflow, state, path, isFailedFirst = false, limit: most } = question;
   const fields = [
     ...(state === undefined ? [] : [`state=${state}`]),
     ...(path === undefined ? [] : [`path=${path}`]),

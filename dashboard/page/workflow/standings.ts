@@ -109,8 +109,8 @@ function recordHandlerStatus(element: GraphElement, stateAt: HandlerState, found
   return counts;
 }
 
-function within(count: number, most: number): number {
-  return Math.min(most, Math.max(0, count));
+function within(count: number, max: number): number {
+  return Math.min(max, Math.max(0, count));
 }
 
 interface Known {

@@ -28,7 +28,7 @@ export function StepEvidence({ row, ...place }: StepRef & { readonly row: StepSt
 
 /** Looks the task up in the data API, which knows every task of the run. */
 function UnlistedEvidence({ namespace, workflow, path }: StepRef) {
-  const { value, problem } = useRunTasks({ namespace, workflow, path, isFailedFirst: true, most: 2 }, undefined);
+  const { value, problem } = useRunTasks({ namespace, workflow, path, isFailedFirst: true, limit: 2 }, undefined);
   if (value === undefined) return <p className="faint">{problem?.message ?? 'Looking for its task…'}</p>;
   const [task, ...others] = value.tasks;
   if (others.length > 0) return <p className="faint">It runs for each item of a map. The tab Tasks lists them all.</p>;

@@ -25,9 +25,9 @@ const REFRESH_MS = 5_000;
 export function TasksView({ place, isOver }: TasksViewProps) {
   const { namespace, name: workflow } = place.parameters;
   const { state, path } = place.query;
-  const [most, setMost] = useState(AT_FIRST);
-  const isRefreshed = !isOver && most === AT_FIRST;
-  const question = { namespace, workflow, state, path, isFailedFirst: true, most };
+  const [limit, setLimit] = useState(AT_FIRST);
+  const isRefreshed = !isOver && limit === AT_FIRST;
+  const question = { namespace, workflow, state, path, isFailedFirst: true, most: limit };
   const { value, problem, reload } = useRunTasks(question, isRefreshed ? REFRESH_MS : undefined);
   const command = `kubectl get workflowtasks -l workflow=${workflow} -n ${namespace}`;
   return (
@@ -58,7 +58,7 @@ export function TasksView({ place, isOver }: TasksViewProps) {
           type="button"
           className="more"
           onClick={() => {
-            setMost(most + MORE);
+            setLimit(limit + MORE);
           }}
         >
           Load more than these {value.tasks.length.toLocaleString('en')}

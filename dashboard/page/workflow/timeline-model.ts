@@ -26,8 +26,8 @@ export function timelineOf(tasks: readonly RunTask[], nowMs: number): Timeline {
     const own = spansOf(task, nowMs);
     return from === undefined || own === undefined ? [] : [{ task, from, to: from + lengthOf(own), own }];
   });
-  const begin = spans.reduce((least, { from }) => Math.min(least, from), Infinity);
-  const end = spans.reduce((most, { to }) => Math.max(most, to), -Infinity);
+  const begin = spans.reduce((min, { from }) => Math.min(min, from), Infinity);
+  const end = spans.reduce((max, { to }) => Math.max(max, to), -Infinity);
   const spanMs = Math.max(1, end - begin);
   const bars = spans
     .sort((a, b) => a.from - b.from || a.task.step - b.task.step)

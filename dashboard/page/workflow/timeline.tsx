@@ -16,13 +16,13 @@ interface TimelineViewProps {
   readonly isOver: boolean;
 }
 
-const MOST = 500;
+const MAX_TASKS = 500;
 const REFRESH_MS = 5_000;
 const marks = [0, 0.25, 0.5, 0.75, 1];
 
 export function TimelineView({ place, isOver }: TimelineViewProps) {
   const { namespace, name: workflow } = place.parameters;
-  const question = { namespace, workflow, most: MOST };
+  const question = { namespace, workflow, most: MAX_TASKS };
   const { value, problem, reload } = useRunTasks(question, isOver ? undefined : REFRESH_MS);
   const now = useNow();
   const timeline = useMemo(() => timelineOf(value?.tasks ?? [], now), [value, now]);
@@ -44,7 +44,7 @@ export function TimelineView({ place, isOver }: TimelineViewProps) {
         ))}
       </ol>
       <p className="faint">A line is the wait of a task, and a bar is its run.</p>
-      {value.hasMore ? <p className="faint">These are the first {MOST} tasks.</p> : null}
+      {value.hasMore ? <p className="faint">These are the first {MAX_TASKS} tasks.</p> : null}
     </div>
   );
 }

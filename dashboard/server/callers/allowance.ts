@@ -3,7 +3,7 @@
 
 export interface AllowanceOptions {
   /** The size of a bucket. A new bucket is full. */
-  readonly most: number;
+  readonly capacity: number;
   /** The refill rate, in tokens per second. */
   readonly perSecond: number;
   readonly nowMs: () => number;
@@ -38,7 +38,7 @@ export class Allowance {
   }
 
   #leftOf(account: Account | undefined, atMs: number): number {
-    const { most, perSecond } = this.#options;
+    const { capacity: most, perSecond } = this.#options;
     if (account === undefined) return most;
     return Math.min(most, account.left + ((atMs - account.atMs) / 1_000) * perSecond);
   }
@@ -46,7 +46,7 @@ export class Allowance {
   #tidy(atMs: number): void {
     for (const [key, account] of this.#accounts) {
       if (this.#accounts.size <= maxAccounts / 2) return;
-      if (this.#leftOf(account, atMs) >= this.#options.most || this.#accounts.size > maxAccounts) {
+      if (this.#leftOf(account, atMs) >= this.#options.capacity || this.#accounts.size > maxAccounts) {
         this.#accounts.delete(key);
       }
     }

@@ -36,7 +36,7 @@ const allowedMs = 30_000;
 const refusedMs = 100_000;
 const maxAnswers = 50_000;
 /** Maximum number of concurrent access reviews for one `scopeOf` call. */
-const atOnce = 16;
+const maxConcurrentReviews = 16;
 
 /** Checks permissions against the API server. A grant is cached for `allowedMs`, and a denial for `refusedMs`. */
 export class Rights {
@@ -68,7 +68,7 @@ export class Rights {
         if (await this.has(caller, right, next)) seen.add(next);
       }
     };
-    await Promise.all(Array.from({ length: atOnce }, ask));
+    await Promise.all(Array.from({ length: maxConcurrentReviews }, ask));
     return { isWhole: false, namespaces: seen };
   }
 }

@@ -40,7 +40,7 @@ export class SignIn {
     const lifeMsOf = (caller: Caller | undefined): number => (caller === undefined ? refusedMs : knownMs);
     this.#reviews = new TimedCache({ maxEntries: maxTokens, lifeMsOf, nowMs });
     this.#proven = new TimedCache({ maxEntries: maxTokens, lifeMsOf: () => Infinity, nowMs });
-    this.#unknownTokens = new Allowance({ most: 30, perSecond: 2, nowMs });
+    this.#unknownTokens = new Allowance({ capacity: 30, perSecond: 2, nowMs });
   }
 
   /** Throws `ApiFailure` unless the header has a token that Kubernetes accepts. */

@@ -24,11 +24,11 @@ export function identityOf({ name, namespace, deletionTimestamp }: ObjectMetadat
   return { name, namespace, ...defined({ deletionTimestamp }) };
 }
 
-const mostCharacters = 400;
+const maxCharacters = 400;
 
 /** Reduces a text to one line that is short enough for a row. Undefined if it is empty. */
 export function sentenceOf(text: string | undefined): string | undefined {
-  return text === undefined || text === '' ? undefined : cutText(plainLine(text), mostCharacters);
+  return text === undefined || text === '' ? undefined : cutText(plainLine(text), maxCharacters);
 }
 
 interface Condition {

@@ -10,7 +10,7 @@ import type { WorkflowRow } from '../../messages.ts';
 import { namedAs, sentenceOf } from './row-of.ts';
 
 /** Maximum number of labels in a row. An object can have thousands. */
-const mostLabels = 20;
+const maxLabels = 20;
 
 export function workflowRow(workflow: Workflow): WorkflowRow {
   const { metadata, status = {} } = workflow;
@@ -25,7 +25,7 @@ export function workflowRow(workflow: Workflow): WorkflowRow {
     ...{ done, total, running, failed },
     ...defined({ why, step, startedAt, finishedAt, expectedEnd }),
     labels: Object.entries(metadata.labels ?? {})
-      .slice(0, mostLabels)
+      .slice(0, maxLabels)
       .map(([key, value]) => `${key}=${value}`),
   };
 }

@@ -4,10 +4,10 @@ import { readBody } from '#io/http-body.ts';
 import { ApiFailure } from '#io/kube/api-failure.ts';
 
 /** The API server accepts objects of up to about 1.5 MB. */
-const mostBytes = 2 * 1024 * 1024;
+const maxBodyBytes = 2 * 1024 * 1024;
 
 /** Throws `BadRequest` as soon as the body exceeds the limit. */
 export async function bodyOf(request: IncomingMessage): Promise<string> {
-  const tooLong = (): Error => new ApiFailure('BadRequest', `the body has more than ${mostBytes} bytes`);
-  return (await readBody(request, mostBytes, tooLong)).toString();
+  const tooLong = (): Error => new ApiFailure('BadRequest', `the body has more than ${maxBodyBytes} bytes`);
+  return (await readBody(request, maxBodyBytes, tooLong)).toString();
 }

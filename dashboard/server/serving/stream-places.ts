@@ -1,7 +1,7 @@
 import { ApiFailure } from '#io/kube/api-failure.ts';
 
-const mostOfOneUser = 50;
-const mostOfAll = 2_000;
+const maxPerUser = 50;
+const maxTotal = 2_000;
 
 /**
  * Limits the open change streams and proxied requests, such as logs, of the dashboard's server: for each user, and in
@@ -14,8 +14,8 @@ export class StreamLimiter {
   /** Acquires a permit, and returns the function that releases it. Throws `TooManyRequests` if a limit is reached. */
   take(user: string): () => void {
     const mine = this.#byUser.get(user) ?? 0;
-    if (mine >= mostOfOneUser || this.#all >= mostOfAll) {
-      const whose = mine >= mostOfOneUser ? `${user} has ${mine}` : `there are ${this.#all}`;
+    if (mine >= maxPerUser || this.#all >= maxTotal) {
+      const whose = mine >= maxPerUser ? `${user} has ${mine}` : `there are ${this.#all}`;
       throw new ApiFailure('TooManyRequests', `${whose} open pages and logs, which is the limit: close some`);
     }
     this.#byUser.set(user, mine + 1);

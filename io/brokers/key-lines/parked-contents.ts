@@ -16,7 +16,7 @@ const [findCycles, purgeParked] = [redisScript(findCyclesLua), redisScript(purge
  * Limits a count by key. One script call reads about a hundred keys of each kind, and pages that show the counts
  * request them repeatedly.
  */
-const MOST_CALLS = 500;
+const MAX_SCRIPT_CALLS = 500;
 
 type KeyPage = readonly [
   cursors: readonly string[],
@@ -44,10 +44,10 @@ export class ParkedContents implements ParkedMessages {
     return found === null ? undefined : { parked: found[0], merged: found[1], isFull: found[2] === 1 };
   }
 
-  async keys(mostCalls = MOST_CALLS): Promise<KeyCounts> {
+  async keys(maxCalls = MAX_SCRIPT_CALLS): Promise<KeyCounts> {
     const [keys, calls] = [new Map<string, KeyCount>(), new Map<string, KeyPage[2][number]>()];
     let [cursors, isWhole]: [readonly string[], boolean] = [[], false];
-    for (let made = 0; made < mostCalls && !isWhole; made += 1) {
+    for (let made = 0; made < maxCalls && !isWhole; made += 1) {
       const page = (await answered(countKeys.run(this.#client, [], [...this.#location, ...cursors]))) as KeyPage;
       for (const [key, waiting, running] of page[1]) keys.set(key, { key, waiting, running, merged: 0 });
       for (const each of page[2]) calls.set(each[0], each);

@@ -12,7 +12,7 @@ const CONNECT_WITHIN_MS = 5_000;
 /** After three intervals without traffic, either side closes the connection. */
 const HEARTBEAT_SECONDS = 10;
 /** RabbitMQ's own limit for a frame is 128 KiB. A larger message has several frames. */
-const MOST_FRAME_BYTES = 1024 * 1024;
+const MAX_FRAME_BYTES = 1024 * 1024;
 
 export interface DialOptions {
   readonly address: AmqpAddress;
@@ -49,7 +49,7 @@ function serverOf(address: AmqpAddress): Options.Connect {
     // amqplib URL-decodes this field.
     vhost: encodeURIComponent(vhost),
     heartbeat,
-    maxFrameSize: MOST_FRAME_BYTES,
+    maxFrameSize: MAX_FRAME_BYTES,
   };
 }
 

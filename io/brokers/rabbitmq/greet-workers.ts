@@ -8,7 +8,7 @@ import type { AmqpTransport } from './amqp-transport.ts';
 import { RabbitControl } from './rabbit-control.ts';
 
 /** Celery's workers remember the same number of revoked ids. */
-const MOST_IDS = 50_000;
+const MAX_REVOKED_IDS = 50_000;
 
 /** Replies to each `hello` until it is closed. */
 export function greetWorkers({
@@ -22,7 +22,7 @@ export function greetWorkers({
 }): { close(): Promise<void> } {
   const control = new RabbitControl({ transport, isUnnamed: true });
   const greet = async (): Promise<unknown> => {
-    const revoked = await answered(client.zrevrange(keys.marked, 0, MOST_IDS - 1));
+    const revoked = await answered(client.zrevrange(keys.marked, 0, MAX_REVOKED_IDS - 1));
     return { revoked, clock: 0 };
   };
   // If the account may not subscribe, nothing can be done: workers then learn from the marks in Redis, or run the

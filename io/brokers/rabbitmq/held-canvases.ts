@@ -9,7 +9,7 @@ const LONG_TEXT = 256 * 1024;
 /** RabbitMQ closes a channel that holds a message for longer than `consumer_timeout`, by default half an hour. */
 const HOLD_MS = 25 * 60_000;
 /** A quorum queue drops a message that is redelivered too often. A TaskQueue warns of a delivery limit below 10. */
-const MOST_RETURNS = 3;
+const MAX_REDELIVERIES = 3;
 
 export interface HeldPage {
   readonly deliveries: readonly AmqpDelivery[];
@@ -43,10 +43,10 @@ export class HeldCanvases {
   }
 
   /** Returns messages by priority, then oldest first. */
-  async oldest(most: number): Promise<readonly AmqpDelivery[]> {
+  async oldest(maxMessages: number): Promise<readonly AmqpDelivery[]> {
     await this.#dropStale();
-    await this.#take(most - this.#held.size);
-    return [...this.#held.keys()].sort((one, other) => (other.priority ?? 0) - (one.priority ?? 0)).slice(0, most);
+    await this.#take(maxMessages - this.#held.size);
+    return [...this.#held.keys()].sort((one, other) => (other.priority ?? 0) - (one.priority ?? 0)).slice(0, maxMessages);
   }
 
   async search({ fromStart, readsOn }: SearchOrder): Promise<HeldPage> {
@@ -104,7 +104,7 @@ export class HeldCanvases {
     for (const delivery of feed === this.#feed ? deliveries : []) {
       this.#held.set(delivery, this.#nowMs());
       this.#unsearched.add(delivery);
-      this.#holdsWorn ||= (delivery.returns ?? 0) >= MOST_RETURNS;
+      this.#holdsWorn ||= (delivery.returns ?? 0) >= MAX_REDELIVERIES;
       this.#bytes += weightOf(delivery);
     }
   }

@@ -7,7 +7,7 @@ import type { BrokerKeys } from '../broker-keys.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 
 /** How often the entry of a live worker is refreshed in Redis, and how long that of an unseen worker is retained. */
-const WRITTEN_EVERY_MS = 3_600_000;
+const REFRESH_INTERVAL_MS = 3_600_000;
 const REMEMBERED_MS = 7 * 86_400_000;
 
 export interface KnownWorkersOptions {
@@ -40,7 +40,7 @@ export class KnownWorkers {
 
   markSeen(nodename: string): void {
     const nowMs = Date.now();
-    if (nowMs - (this.#writtenAtMs.get(nodename) ?? 0) < WRITTEN_EVERY_MS) return;
+    if (nowMs - (this.#writtenAtMs.get(nodename) ?? 0) < REFRESH_INTERVAL_MS) return;
     this.#writtenAtMs.set(nodename, nowMs);
     const { client, keys } = this.#options;
     const write = client.multi().zadd(keys.nodes, nowMs, nodename);

@@ -8,7 +8,7 @@ import type { LiveConnection } from './live-connection.ts';
 import { bindToDelays, prepareDelays } from './prepare-delays.ts';
 import { tableOf } from './write-table.ts';
 
-const LONGEST_TASK_MS = 7 * 24 * 60 * 60 * 1000;
+const MAX_TASK_MS = 7 * 24 * 60 * 60 * 1000;
 
 /**
  * Declares a missing queue. Each Celery program declares its queues again, and exits if the server finds different
@@ -69,7 +69,7 @@ async function declare(channel: LiveChannel, declaration: QueueDeclaration): Pro
       arguments: tableOf({ ...more, ...argumentsFor(declaration) }),
     });
   try {
-    await declareWith({ 'x-consumer-timeout': LONGEST_TASK_MS });
+    await declareWith({ 'x-consumer-timeout': MAX_TASK_MS });
   } catch (error) {
     if (!errorText(error).includes('invalid arg')) throw error;
     await declareWith({});

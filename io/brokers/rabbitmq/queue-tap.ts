@@ -21,7 +21,7 @@ const ARRIVE_ALONE_WITHIN_MS = 250;
  * A quorum queue deletes a message that is redelivered too often. A policy may set any limit, and workers cannot query
  * it.
  */
-const MOST_RETURNS = 1;
+const MAX_REDELIVERIES = 1;
 
 /** A message that was fetched from a queue. It must be released with this very object, not with a copy. */
 export interface AmqpDelivery {
@@ -108,12 +108,12 @@ export class QueueTap {
    * Returns the pushed messages. If there are none, fetches at least one if the queue has any, and up to `maxMessages`
    * if `waiting` says that it has that many.
    */
-  async take(most: number, waiting = 1): Promise<Taken> {
+  async take(maxMessages: number, waiting = 1): Promise<Taken> {
     // A consumer that is being cancelled may still get a message, which is older than the next one in the queue.
     if (!this.hasWoken) await this.#listening;
-    if (this.hasWoken) return { deliveries: this.#woken.splice(0, most), waiting };
-    if (this.#options.singleActiveQueues.has(this.queue)) return this.#takeIfActive(most).catch(nothingIfMissing);
-    const count = Math.min(most, waiting);
+    if (this.hasWoken) return { deliveries: this.#woken.splice(0, maxMessages), waiting };
+    if (this.#options.singleActiveQueues.has(this.queue)) return this.#takeIfActive(maxMessages).catch(nothingIfMissing);
+    const count = Math.min(maxMessages, waiting);
     if (count < MANY) return this.#get();
     const deliveries = await this.#takeMany(count, ARRIVE_WITHIN_MS);
     return { deliveries, waiting: deliveries.length < count ? 0 : waiting - count };
@@ -160,7 +160,7 @@ export class QueueTap {
     this.#origins.delete(delivery);
     this.#unreleased = this.#unreleased.filter((each) => each !== delivery);
     if (how === 'Done') answer(origin, 'ack');
-    else if (returnsOf(origin.message) < MOST_RETURNS) answer(origin, 'nack');
+    else if (returnsOf(origin.message) < MAX_REDELIVERIES) answer(origin, 'nack');
     else this.#resend(delivery, origin);
   }
 
@@ -185,9 +185,9 @@ export class QueueTap {
   }
 
   /** For `x-single-active-consumer`: a quorum queue refuses `basic.get`, and a classic one lets it bypass the active consumer. */
-  async #takeIfActive(most: number): Promise<Taken> {
+  async #takeIfActive(maxMessages: number): Promise<Taken> {
     const { messageCount, consumerCount } = await (await this.#channel.get()).checkQueue(this.queue);
-    const expected = consumerCount > 0 ? 0 : Math.min(most, messageCount);
+    const expected = consumerCount > 0 ? 0 : Math.min(maxMessages, messageCount);
     // Consume even if nothing is expected, because only a consumer reveals that the account may not read the queue.
     const deliveries = await this.#takeMany(Math.max(1, expected), expected > 0 ? ARRIVE_ALONE_WITHIN_MS : 0);
     return { deliveries, waiting: expected > 0 && deliveries.length === expected ? messageCount - expected : 0 };

@@ -20,7 +20,7 @@ export interface AmqpFeed {
    * their tasks start immediately.
    */
   take(
-    most: number,
+    maxMessages: number,
     left?: ReadonlyMap<string, number>,
     weights?: ReadonlyMap<string, number>,
   ): Promise<readonly AmqpDelivery[]>;
@@ -82,7 +82,7 @@ export class QueuesFeed implements AmqpFeed {
   }
 
   async take(
-    most: number,
+    maxMessages: number,
     left: ReadonlyMap<string, number> = new Map(),
     weights: ReadonlyMap<string, number> = new Map(),
   ): Promise<readonly AmqpDelivery[]> {
@@ -90,12 +90,12 @@ export class QueuesFeed implements AmqpFeed {
     this.#forgetWoken();
     // A queue is polled only after its consumer has been cancelled.
     if (left.size > 0 || !this.#taps.some((tap) => tap.hasWoken)) this.#listeners.stop();
-    const taken = await this.#takeRoundRobin(most, new Map(left));
-    this.#freeSlots = left.size > 0 ? 0 : most - taken.length;
+    const taken = await this.#takeRoundRobin(maxMessages, new Map(left));
+    this.#freeSlots = left.size > 0 ? 0 : maxMessages - taken.length;
     this.#listeners.fitTo(this.#freeSlots);
     // A worker with free slots soon claims the other pushed messages. If it claimed nothing, they are from a queue that
     // it may not serve.
-    if (taken.length > 0 && taken.length < most) this.#returnWokenSoon();
+    if (taken.length > 0 && taken.length < maxMessages) this.#returnWokenSoon();
     else this.#returnWoken();
     return taken;
   }
@@ -127,17 +127,17 @@ export class QueuesFeed implements AmqpFeed {
   }
 
   /** `remaining` says how many may still be fetched from each queue. */
-  async #takeRoundRobin(most: number, left: Map<string, number>): Promise<readonly AmqpDelivery[]> {
+  async #takeRoundRobin(maxMessages: number, left: Map<string, number>): Promise<readonly AmqpDelivery[]> {
     const taken: AmqpDelivery[] = [];
     const waiting = new Map<QueueTap, number>();
     const isOpen = (tap: QueueTap): boolean => left.get(tap.queue) !== 0 && waiting.get(tap) !== 0;
     const isWoken = this.#taps.some((tap) => tap.hasWoken && isOpen(tap));
     try {
-      while (taken.length < most) {
+      while (taken.length < maxMessages) {
         const tap = this.#next((each) => isOpen(each) && (each.hasWoken || !isWoken));
         if (tap === undefined) break;
         const allowed = left.get(tap.queue) ?? Infinity;
-        const count = Math.min(Math.ceil((most - taken.length) / this.#taps.length), allowed);
+        const count = Math.min(Math.ceil((maxMessages - taken.length) / this.#taps.length), allowed);
         const got = await tap.take(count, waiting.get(tap));
         taken.push(...got.deliveries);
         waiting.set(tap, got.waiting);

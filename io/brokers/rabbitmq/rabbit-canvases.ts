@@ -6,7 +6,7 @@ import { writeWithReserve } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, DEAD_LETTERS, MARKED_SECONDS } from '../broker-keys.ts';
 import {
-  MOST_CANVASES,
+  CANVAS_BATCH_SIZE,
   type CanvasBroker,
   type HandedOut,
   type RevokeListener,
@@ -51,9 +51,9 @@ export class RabbitCanvases implements CanvasBroker {
     this.#declared = new DeclaredTasks({ client, keys: this.#keys, questions });
   }
 
-  async oldest(queue: string, most: number): Promise<readonly WaitingMessage[]> {
+  async oldest(queue: string, maxMessages: number): Promise<readonly WaitingMessage[]> {
     const held = this.#heldOf(queue);
-    const deliveries = await held.oldest(Math.min(most, MOST_CANVASES));
+    const deliveries = await held.oldest(Math.min(maxMessages, CANVAS_BATCH_SIZE));
     return Promise.all(deliveries.map((delivery) => this.#judged(this.#waiting(held, delivery))));
   }
 

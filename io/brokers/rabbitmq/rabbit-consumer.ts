@@ -114,18 +114,18 @@ class ConsumerOnRabbit implements RabbitConsumer {
     return this.#returned.isDrained === true && !this.isResting && this.#feed.isDrained;
   }
 
-  async claim(most: number, atWork = 0): Promise<readonly Delivery[]> {
+  async claim(maxMessages: number, atWork = 0): Promise<readonly Delivery[]> {
     const late = await this.#confirm(true);
-    return late.length > 0 ? late : this.#active.withLocks(() => this.#claim(most, atWork));
+    return late.length > 0 ? late : this.#active.withLocks(() => this.#claim(maxMessages, atWork));
   }
 
-  async #claim(most: number, atWork: number): Promise<readonly Delivery[]> {
-    if (this.#unchecked.length === 0) this.#unchecked = await this.#claimReturned(most, atWork);
+  async #claim(maxMessages: number, atWork: number): Promise<readonly Delivery[]> {
+    if (this.#unchecked.length === 0) this.#unchecked = await this.#claimReturned(maxMessages, atWork);
     const returned = await this.#withoutCopies(this.#unchecked);
     this.#unchecked = [];
     if (this.#returned.isResting || this.#returned.isFreeingSlots) return returned;
-    const atOnce = Math.min(...returned.map(({ suspicion }) => suspicion?.atOnce ?? Infinity));
-    const freeSlots = Math.min(most, atOnce - atWork) - returned.length;
+    const maxConcurrency = Math.min(...returned.map(({ suspicion }) => suspicion?.atOnce ?? Infinity));
+    const freeSlots = Math.min(maxMessages, maxConcurrency - atWork) - returned.length;
     if (freeSlots <= 0) return returned;
     try {
       return [...returned, ...(await this.#takeFromRabbit(freeSlots))];
@@ -221,12 +221,12 @@ class ConsumerOnRabbit implements RabbitConsumer {
     await this.#active.close();
   }
 
-  async #claimReturned(most: number, atWork: number): Promise<readonly Delivery[]> {
+  async #claimReturned(maxMessages: number, atWork: number): Promise<readonly Delivery[]> {
     const isQuiet = this.#isWokenByMessage && processTimers.nowMs() < this.#quietUntilMs;
     this.#isWokenByMessage = false;
     if (isQuiet) return [];
     this.#quietUntilMs = 0;
-    const returned = await this.#returned.claim(most, atWork);
+    const returned = await this.#returned.claim(maxMessages, atWork);
     if (!this.isResting) this.#parking.follow(this.#returned.parking);
     if (returned.length === 0 && this.#returned.isDrained === true && !this.isResting)
       this.#quietUntilMs = processTimers.nowMs() + TRUST_QUIET_MS;

@@ -33,7 +33,7 @@ export function contentsOnRabbit(
         return inRedis + (inRabbit.get(queue) ?? 0);
       },
       countScheduled: () => returned.countScheduled(),
-      readScheduled: (most) => returned.readScheduled(most),
+      readScheduled: (maxEntries) => returned.readScheduled(maxEntries),
       search: (order, from) => returned.search(order, from),
       purge: async () => {
         await transport.purge(queue);

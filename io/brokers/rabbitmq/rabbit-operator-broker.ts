@@ -52,7 +52,7 @@ const traits: BrokerTraits = {
   mayDropWaiting: true,
   servesHighestFirst: true,
   // amqplib writes all headers of a message into 64 KiB, and a value may be larger there than in JSON.
-  mostHeaderBytes: 32 * 1024,
+  maxHeaderBytes: 32 * 1024,
 };
 
 /** RabbitMQ cannot be searched, so `find` assumes that any message may be in a queue that is not empty. */

@@ -22,7 +22,7 @@ import type { KnownWorkers } from './known-workers.ts';
 /** Celery's own clients wait for one second. A busy node gets one second more. */
 const ANSWER_WITHIN_MS = 2_000;
 /** Idle workers reply within milliseconds. The wait is at least this long, for workers that are not known yet. */
-const ANSWER_AT_LEAST_MS = 250;
+const MIN_REPLY_WAIT_MS = 250;
 const POLL_INTERVAL_MS = 10;
 const CONNECT_WITHIN_MS = 5_000;
 
@@ -136,7 +136,7 @@ export class RabbitQuestions implements AsksWorkers {
       const silent = this.#workers.names().filter((name) => {
         return !tickets.every((ticket) => this.#replies.get(ticket)?.some(({ nodename }) => nodename === name));
       });
-      if (passedMs >= ANSWER_WITHIN_MS || (silent.length === 0 && passedMs >= ANSWER_AT_LEAST_MS)) return silent;
+      if (passedMs >= ANSWER_WITHIN_MS || (silent.length === 0 && passedMs >= MIN_REPLY_WAIT_MS)) return silent;
       await abortableSleep(processTimers, POLL_INTERVAL_MS, new AbortController().signal);
     }
   }

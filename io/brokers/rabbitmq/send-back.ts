@@ -7,7 +7,7 @@ import type { BrokerKeys } from '../broker-keys.ts';
 import { answered } from '../redis/answered.ts';
 import type { AmqpPublication, AmqpTransport } from './amqp-transport.ts';
 
-const MOST_AT_ONCE = 100;
+const BATCH_SIZE = 100;
 const TRY_AGAIN_MS = 30_000;
 
 export interface SendBackPorts {
@@ -24,7 +24,7 @@ export interface SendBackPorts {
 export async function sendBack({ transport, client, keys }: SendBackPorts): Promise<number> {
   let [sent, left] = [0, 0];
   for (;;) {
-    const texts = await answered(client.lrange(keys.back, left, left + MOST_AT_ONCE - 1));
+    const texts = await answered(client.lrange(keys.back, left, left + BATCH_SIZE - 1));
     if (texts.length === 0) return sent;
     const fates = await transport.publish(texts.map(publicationOf));
     for (const [at, text] of texts.entries()) {

@@ -6,7 +6,7 @@ import type { QueueDeclaration } from '../operator-broker.ts';
 import { hasSingleActiveConsumer } from './prepare-queue.ts';
 
 /** RabbitMQ logs each refusal as a channel error, so probes are rare. */
-const PROBE_EVERY_MS = 30_000;
+const PROBE_INTERVAL_MS = 30_000;
 
 export class SingleActiveQueues {
   /** Queue readers add a queue when a refusal by the server reveals the argument. */
@@ -31,7 +31,7 @@ export class SingleActiveQueues {
       this.#probedAtMs.delete(queue);
       return;
     }
-    if (!this.names.has(queue) || nowMs < (this.#probedAtMs.get(queue) ?? -Infinity) + PROBE_EVERY_MS) return;
+    if (!this.names.has(queue) || nowMs < (this.#probedAtMs.get(queue) ?? -Infinity) + PROBE_INTERVAL_MS) return;
     this.#probedAtMs.set(queue, nowMs);
     const isSingleActive = await this.#refusesGet(queue).catch(() => true);
     // The TaskQueue may have got the argument again during the probe.

@@ -25,11 +25,11 @@ function fieldOf(value: unknown): unknown {
   return { '!': 'object', value: tableOf(value as Record<string, unknown>) } satisfies Typed;
 }
 
-const longest = 2n ** 63n;
+const int64Limit = 2n ** 63n;
 
 function numberOf(value: number, text: string): Typed {
   if (!/^-?[0-9]+$/.test(text)) return { '!': 'double', value };
   if (Math.abs(value) < 2 ** 31) return { '!': 'int', value };
   const digits = BigInt(text);
-  return digits >= -longest && digits < longest ? { '!': 'long', value: digits } : { '!': 'double', value };
+  return digits >= -int64Limit && digits < int64Limit ? { '!': 'long', value: digits } : { '!': 'double', value };
 }

@@ -104,9 +104,9 @@ export class UnackedSets {
 
 /** A suspect that waits in the worker until it may run alone has a score in the far future. */
 const WAITS_MS = 86_400_000;
-const REPORTS_EVERY_MS = 2_000;
+const REPORT_INTERVAL_MS = 2_000;
 
 function mayHaveBegun(text: string, scoreMs: number, reportedMs: number): boolean {
   const lastMs = Math.max(reportedMs, reportedMs === 0 ? scoreMs : 0);
-  return scoreMs < lastMs + WAITS_MS && wasBegun(text, lastMs + REPORTS_EVERY_MS);
+  return scoreMs < lastMs + WAITS_MS && wasBegun(text, lastMs + REPORT_INTERVAL_MS);
 }

@@ -7,7 +7,7 @@ import { answered } from './answered.ts';
 import { handBackHeld, type HandBackPorts } from './hand-back-held.ts';
 
 /** How often workers renew their claimed messages. */
-const RENEWED_EVERY_MS = 2_000;
+const RENEW_INTERVAL_MS = 2_000;
 
 /** Requeues the messages of dead workers, and records which tasks may have killed a worker. */
 export class GoneWorkers {
@@ -42,7 +42,7 @@ export class GoneWorkers {
       book: keys,
       tags,
       queueOf: ([tag]: readonly [string, string]) => Promise.resolve(parseTag(tag)?.queue),
-      mayHaveBegun: (text: string, scoreMs: number) => wasBegun(text, latestOf(scoreMs) + RENEWED_EVERY_MS),
+      mayHaveBegun: (text: string, scoreMs: number) => wasBegun(text, latestOf(scoreMs) + RENEW_INTERVAL_MS),
     };
     return handBackHeld(this.#ports, held, end);
   }

@@ -10,14 +10,14 @@ import { heldEntries } from './held-entries.ts';
 import { heldText } from './restoration.ts';
 
 /** Maximum number of ids that are returned. A user would not read more. */
-const MOST_IDS = 1_000;
+const MAX_IDS = 1_000;
 
 /** The encoded ids of the tasks that workers of this pod have claimed. Throws `BrokerUnavailable`. */
 export async function heldIds(client: Redis, prefix: string, podUid: string): Promise<readonly string[]> {
   const ids: string[] = [];
-  for await (const texts of heldTexts(client, prefix, podUid, MOST_IDS))
+  for await (const texts of heldTexts(client, prefix, podUid, MAX_IDS))
     ids.push(...texts.flatMap((text) => messageStepId(text) ?? []));
-  return ids.slice(0, MOST_IDS);
+  return ids.slice(0, MAX_IDS);
 }
 
 /** The message with this id, if a worker of this pod has claimed it. Throws `BrokerUnavailable`. */
@@ -39,14 +39,14 @@ async function* heldTexts(
   client: Redis,
   prefix: string,
   podUid: string,
-  most: number,
+  maxPerRecord: number,
 ): AsyncGenerator<readonly string[]> {
   const keys = new BrokerKeys(prefix);
   const setNames = (await answered(client.hkeys(keys.unackedSets))).filter((name) => parseUnackedSet(name)?.podUid === podUid);
   for (const unacked of [keys.unacked, ...setNames.map((name) => keys.unackedSet(name).unacked)]) {
     const tags = await answered(client.hkeys(unacked));
     const own = unacked === keys.unacked ? tags.filter((tag) => parseTag(tag)?.podUid === podUid) : tags;
-    for await (const part of heldEntries(client, unacked, own.slice(0, most)))
+    for await (const part of heldEntries(client, unacked, own.slice(0, maxPerRecord)))
       yield part.map(([, entry]) => heldText(entry));
   }
 }

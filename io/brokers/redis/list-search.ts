@@ -3,14 +3,14 @@
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { MOST_CANVASES } from '../canvas-broker.ts';
+import { CANVAS_BATCH_SIZE } from '../canvas-broker.ts';
 import { searchListLua } from '../lua-scripts.ts';
 import { answered } from './answered.ts';
 
 const searchList = redisScript(searchListLua);
 const PAGE_BYTES = 1024 * 1024;
 /** The most recently read messages are the ones that get removed, so earlier marks are retained to resume from. */
-const MOST_MARKS = 1_000;
+const MAX_MARKS = 1_000;
 
 export interface Marked {
   /** Empty if the message is too large. */
@@ -24,7 +24,7 @@ export class ListSearch {
   /** How many of the oldest messages were read, and the hashes (marks) of the last of them. */
   #passed = 0;
   #marks: string[] = [];
-  #most = 1;
+  #pageSize = 1;
 
   constructor(client: Redis, list: string) {
     [this.#client, this.#list] = [client, list];
@@ -35,7 +35,7 @@ export class ListSearch {
    * `BrokerUnavailable`.
    */
   async next(readsOn: boolean): Promise<readonly Marked[] | undefined> {
-    const args = [this.#passed, this.#marks.at(-1) ?? '', readsOn ? this.#most : 0, PAGE_BYTES, limits.fetchedBytes];
+    const args = [this.#passed, this.#marks.at(-1) ?? '', readsOn ? this.#pageSize : 0, PAGE_BYTES, limits.fetchedBytes];
     const answer = (await answered(searchList.run(this.#client, [this.#list], args))) as readonly string[] | null;
     if (answer === null) return undefined;
     const found = Array.from({ length: answer.length / 2 }, (_, at) => ({
@@ -43,9 +43,9 @@ export class ListSearch {
       mark: answer[2 * at + 1] ?? '',
     }));
     this.#passed += found.length;
-    this.#marks = [...this.#marks, ...found.map(({ mark }) => mark)].slice(-MOST_MARKS);
+    this.#marks = [...this.#marks, ...found.map(({ mark }) => mark)].slice(-MAX_MARKS);
     // Redis copies all that is requested, so large messages come in short pages.
-    this.#most = Math.min(MOST_CANVASES, Math.max(1, 2 * found.length));
+    this.#pageSize = Math.min(CANVAS_BATCH_SIZE, Math.max(1, 2 * found.length));
     return found;
   }
 

@@ -16,14 +16,14 @@ import { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
 
 /** How often bindings are reread, at one command for each queue. Only an app with another separator changes them. */
-const LEARN_EVERY_MS = 5_000;
+const BINDINGS_REFRESH_MS = 5_000;
 /**
  * How often a queue without a binding is checked. An application declares its queues at its start, perhaps just before
  * a task is sent to it.
  */
-const LEARN_FIRST_EVERY_MS = 100;
+const UNBOUND_REFRESH_MS = 100;
 /** Maximum number of bindings to read for a queue. An exchange with the queue's name may have more. */
-const MOST_BINDINGS = 50;
+const MAX_BINDINGS = 50;
 /**
  * How many queues one call covers. Separate calls for thousands of queues would cost more than everything else that is
  * read about them.
@@ -122,8 +122,8 @@ export class QueueLists {
   async learn(queues: readonly string[]): Promise<void> {
     const nowMs = performance.now();
     const due = queues.filter((queue) => {
-      const everyMs = (this.#learned.get(queue)?.size ?? 0) === 0 ? LEARN_FIRST_EVERY_MS : LEARN_EVERY_MS;
-      return nowMs - (this.#learnedAtMs.get(queue) ?? -Infinity) >= everyMs;
+      const intervalMs = (this.#learned.get(queue)?.size ?? 0) === 0 ? UNBOUND_REFRESH_MS : BINDINGS_REFRESH_MS;
+      return nowMs - (this.#learnedAtMs.get(queue) ?? -Infinity) >= intervalMs;
     });
     for (const queue of due) this.#learnedAtMs.set(queue, nowMs);
     await Promise.all(chunksOf(due, QUEUES_A_CALL).map((part) => this.#learnOf(part)));
@@ -131,7 +131,7 @@ export class QueueLists {
 
   async #learnOf(queues: readonly string[]): Promise<void> {
     const keys = queues.map((queue) => this.#keys.binding(queue));
-    const found = await readBindings.run(this.#client, keys, [MOST_BINDINGS]).catch(() => []);
+    const found = await readBindings.run(this.#client, keys, [MAX_BINDINGS]).catch(() => []);
     (found as readonly (readonly string[] | null)[]).forEach((bindings, index) => {
       const queue = queues[index];
       if (bindings === null || queue === undefined) return;

@@ -6,9 +6,9 @@ import { redisScript } from '../../redis/redis-script.ts';
 import { answered } from './answered.ts';
 
 /** Maximum number of messages that are searched in each priority list. */
-const MOST_MESSAGES = 10_000;
+const MAX_MESSAGES = 10_000;
 /** Maximum size of these messages. The operator accepts no reply larger than `limits.replyBytes`. */
-const MOST_BYTES = limits.replyBytes / 2;
+const MAX_BYTES = limits.replyBytes / 2;
 /** How many bytes the script reads at a time, if messages are of similar length. */
 const BATCH_BYTES = 1024 * 1024;
 
@@ -40,7 +40,7 @@ export interface ListRead {
 
 /** Reads a queue's list from the end at which messages arrive. Throws `BrokerUnavailable`. */
 export async function readList(client: Redis, list: string): Promise<ListRead> {
-  const answer = await answered(readFirst.run(client, [list], [MOST_MESSAGES, MOST_BYTES]));
+  const answer = await answered(readFirst.run(client, [list], [MAX_MESSAGES, MAX_BYTES]));
   const [isWhole, texts] = answer as [number, string[]];
   return { texts, isWhole: isWhole === 1 };
 }

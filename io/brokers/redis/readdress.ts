@@ -8,7 +8,7 @@ import type { QueueLists } from './queue-lists.ts';
 import { readOldest } from './read-oldest.ts';
 
 /** How many messages of one list are moved at a time. The rest follow when the queue is next checked. */
-const MOST_AT_ONCE = 500;
+const BATCH_SIZE = 500;
 
 /**
  * Moves messages to other lists if they are still in theirs. KEYS: their list. ARGV: for each message the new list and
@@ -34,7 +34,7 @@ export async function readdress(client: Redis, lists: QueueLists, queue: string)
   let moved = 0;
   for (const list of await lists.filledListsOf(queue)) {
     if (lists.isReadByCelery(queue, list)) continue;
-    for (let seen = 0; seen < MOST_AT_ONCE;) {
+    for (let seen = 0; seen < BATCH_SIZE;) {
       const texts = await readOldest(client, list);
       if (texts.length === 0) break;
       const args = texts.flatMap((text) => [lists.listForCelery(queue, messagePriority(text)), text]);

@@ -10,7 +10,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, DEAD_LETTERS } from '../broker-keys.ts';
 import type { DeadLetter } from '../broker.ts';
 import {
-  MOST_CANVASES,
+  CANVAS_BATCH_SIZE,
   type CanvasBroker,
   type RevokeListener,
   type SearchOrder,
@@ -75,7 +75,7 @@ export class RedisCanvases implements CanvasBroker {
     this.#declared = new DeclaredTasks({ client, keys: this.#keys, questions: this.#questions });
   }
 
-  async oldest(queue: string, most: number): Promise<readonly WaitingMessage[]> {
+  async oldest(queue: string, maxMessages: number): Promise<readonly WaitingMessage[]> {
     const [list] = await this.#lists.filledListsOf(queue);
     if (list === undefined) return [];
     const oversized = await findOversized(this.#client, list);
@@ -84,7 +84,7 @@ export class RedisCanvases implements CanvasBroker {
       const { start: text, id: oversizedId } = oversized;
       return [{ text, oversizedId, remove, bury: (why) => this.#bury(queue, { list, text }, why).then(remove) }];
     }
-    const texts = await readOldest(this.#client, list, { most: Math.min(most, MOST_CANVASES) });
+    const texts = await readOldest(this.#client, list, { most: Math.min(maxMessages, CANVAS_BATCH_SIZE) });
     const removals = new JoinedCalls((some) => answered(removeAll.run(this.#client, [list], some)));
     return texts.map((text) => this.#waiting(queue, { list, text }, () => removals.add(text).answer));
   }
@@ -149,7 +149,7 @@ export class RedisCanvases implements CanvasBroker {
   /** Bytes that are not valid UTF-8 read as U+FFFD, so such a message can only be removed by its bytes. */
   async #removeBytes({ list, text }: MessageLocation): Promise<void> {
     if (!text.includes('\uFFFD')) return;
-    const oldest = await answered(this.#client.lrangeBuffer(list, -MOST_CANVASES, -1));
+    const oldest = await answered(this.#client.lrangeBuffer(list, -CANVAS_BATCH_SIZE, -1));
     const bytes = oldest.findLast((each) => each.toString('utf8') === text);
     if (bytes !== undefined) await answered(this.#client.lrem(list, -1, bytes));
   }

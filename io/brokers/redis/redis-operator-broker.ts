@@ -53,7 +53,7 @@ export const redisTraits: BrokerTraits = {
   canWeighForCelery: true,
   mayDropWaiting: false,
   servesHighestFirst: false,
-  mostHeaderBytes: 1024 * 1024,
+  maxHeaderBytes: 1024 * 1024,
 };
 
 export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): OperatorBroker {

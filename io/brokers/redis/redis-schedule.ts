@@ -16,7 +16,7 @@ import { scheduleScript } from './schedule-script.ts';
 /** Maximum number of ids or queues in one call, so that it does not block the server for long. */
 const NAMES_A_CALL = 500;
 
-const MOST_UPCOMING = 1_000;
+const MAX_UPCOMING = 1_000;
 
 const script = redisScript(scheduleScript);
 
@@ -113,14 +113,14 @@ export class RedisSchedule implements WorkerSchedule {
     const nowMs = Number(seconds) * 1_000 + Math.floor(Number(micros) / 1_000);
     const due = `${new BrokerKeys(prefix).schedule}due:${queue}`;
     const found = await answered(
-      client.zrangebyscore(due, nowMs, nowMs + withinMs, 'WITHSCORES', 'LIMIT', 0, MOST_UPCOMING),
+      client.zrangebyscore(due, nowMs, nowMs + withinMs, 'WITHSCORES', 'LIMIT', 0, MAX_UPCOMING),
     );
     return { nowMs, dueAtMs: found.filter((_each, at) => at % 2 === 1).map(Number) };
   }
 
   /** Returns one page of messages from `offset` on, in the order in which they are due. Empty if none remain. */
-  async read(queue: string, passed: number, most: number): Promise<readonly ScheduledText[]> {
-    const found = await this.#run<readonly (readonly [string, string])[]>('read', [queue, passed, most]);
+  async read(queue: string, passed: number, maxMessages: number): Promise<readonly ScheduledText[]> {
+    const found = await this.#run<readonly (readonly [string, string])[]>('read', [queue, passed, maxMessages]);
     return found.map(([mark, text]) => ({ mark, text }));
   }
 

@@ -19,13 +19,13 @@ const LENT_MS = 30_000;
 /** How soon a message that its queue refused is due again. */
 const REFUSED_MS = 1_000;
 /** Celery's workers remember the same number of revoked ids. */
-const MOST_REVOKED = 50_000;
+const MAX_REVOKED = 50_000;
 /**
  * All workers handle one request of a client within this time. A lock of this length lets only one of them do the work.
  */
 const SPEAKER_MS = 1_000;
 /** Maximum number of messages in one reply to `celery inspect scheduled`. */
-const MOST_INSPECTED = 1_000;
+const MAX_INSPECTED = 1_000;
 
 const keys = new BrokerKeys('');
 
@@ -56,7 +56,7 @@ local function markIfRevoked(queue, text, cutoffMs)
 end
 
 local function limitRevokes()
-  redis.call('ZREMRANGEBYRANK', revoked, 0, -${MOST_REVOKED + 1})
+  redis.call('ZREMRANGEBYRANK', revoked, 0, -${MAX_REVOKED + 1})
   redis.call('PEXPIRE', revoked, ${MAX_REVOKE_AGE_MS})
 end
 
@@ -250,11 +250,11 @@ function operations.inspect()
   local texts, bytes = {}, 0
   for i = 4, #ARGV do
     local speaker = base .. 'speaker:' .. ARGV[i]
-    local marks = redis.call('ZRANGE', (select(2, keysOf(ARGV[i]))), 0, ${MOST_INSPECTED - 1})
+    local marks = redis.call('ZRANGE', (select(2, keysOf(ARGV[i]))), 0, ${MAX_INSPECTED - 1})
     if marks[1] and (redis.call('GET', speaker) or ARGV[3]) == ARGV[3] then
       redis.call('SET', speaker, ARGV[3], 'PX', ${SPEAKER_MS})
       for _, mark in ipairs(marks) do
-        if #texts == ${MOST_INSPECTED} or bytes > ${BYTES_A_CALL} then return texts end
+        if #texts == ${MAX_INSPECTED} or bytes > ${BYTES_A_CALL} then return texts end
         texts[#texts + 1] = read(ARGV[i], mark) or ''
         bytes = bytes + #texts[#texts]
       end

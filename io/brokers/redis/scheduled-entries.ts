@@ -14,10 +14,10 @@ export function withScheduled(
   return {
     count: () => lists.count(),
     countScheduled: async () => (await schedule.count([queue])).counts.get(queue) ?? 0,
-    readScheduled: async (most) => {
+    readScheduled: async (maxEntries) => {
       const entries: ListEntry[] = [];
-      while (entries.length < most) {
-        const found = await schedule.read(queue, entries.length, Math.min(most - entries.length, 1_000));
+      while (entries.length < maxEntries) {
+        const found = await schedule.read(queue, entries.length, Math.min(maxEntries - entries.length, 1_000));
         if (found.length === 0) break;
         entries.push(...found.map(entryOf));
       }

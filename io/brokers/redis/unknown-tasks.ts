@@ -11,7 +11,7 @@ import { answered } from './answered.ts';
 
 /** How long reports are retained, and with them which workers have not registered a task. */
 const ASKED_MS = 30_000;
-const MOST_ASKED = 1_000;
+const MAX_REPORTS = 1_000;
 const ANSWERED_MS = 60_000;
 
 /**
@@ -41,7 +41,7 @@ export async function askWhereKnown(client: Redis, prefix: string, asked: Unknow
     askScript.run(
       client,
       [keys.unknownTasks, keys.taskLocations, claimKey(prefix)],
-      [JSON.stringify([queue, task, podUid]), fieldOf(asked), ASKED_MS, MOST_ASKED],
+      [JSON.stringify([queue, task, podUid]), fieldOf(asked), ASKED_MS, MAX_REPORTS],
     ),
   );
   const [askedAtMs, hasOperator, text] = answer as [number, number, string?];

@@ -96,18 +96,18 @@ export class PostgresHistory {
   }
 
   /** Deletes at most `most` of the runs that ended before this time, the oldest first. Returns how many. */
-  async dropBefore(endedAtMs: number, most: number): Promise<number> {
-    return (await this.#openPool.query(deleteOld, [endedAtMs, most])).rowCount ?? 0;
+  async dropBefore(endedAtMs: number, limit: number): Promise<number> {
+    return (await this.#openPool.query(deleteOld, [endedAtMs, limit])).rowCount ?? 0;
   }
 
   /** The history of one namespace. Empty if no operator has created the table yet. */
   of(namespaceUid: string): HistoryStore {
     return {
-      pageAfter: async (last, most, workflow) => {
+      pageAfter: async (last, limit, workflow) => {
         const before = [last === undefined ? endOfTime : last.endedAtMs, last?.uid ?? ''];
         const text = selectPage(workflow === undefined ? '' : 'AND workflow = $5');
         const named = workflow === undefined ? [] : [workflow];
-        const values = [namespaceUid, ...before, most, ...named];
+        const values = [namespaceUid, ...before, limit, ...named];
         const rows = await this.#rows<{ uid: string; ended_at_ms: string; summary: string }>(text, values);
         return rows.flatMap(({ uid, ended_at_ms: ended, summary: text }) => {
           const summary = parseSummary(text);

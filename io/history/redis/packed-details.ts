@@ -7,7 +7,7 @@ import { deflate, storedBlock } from '../../compression/deflate.ts';
  * Real details reach a fifth of this at most. The limit stops a decompression bomb, which the owner of the Redis could
  * write.
  */
-const MOST_BYTES = 1024 ** 2;
+const MAX_UNPACKED_BYTES = 1024 ** 2;
 
 /**
  * Shorter details are stored uncompressed: compression would save half a kilobyte, and cost a tenth as much as the run
@@ -23,7 +23,7 @@ export function packDetails(details: PastDetails): Buffer {
 /** Returns empty details for anything that `packDetails` did not produce. */
 export function unpackDetails(packed: Buffer): PastDetails {
   try {
-    return parseDetails(inflateRawSync(packed, { maxOutputLength: MOST_BYTES }).toString());
+    return parseDetails(inflateRawSync(packed, { maxOutputLength: MAX_UNPACKED_BYTES }).toString());
   } catch {
     return parseDetails('');
   }

@@ -38,7 +38,7 @@ export interface NewPastRun {
 }
 
 /** Maximum number of run shapes whose times are stored in each namespace. */
-const mostShapes = 1_000;
+const maxShapes = 1_000;
 
 const script = redisScript(addPastRunsLua);
 
@@ -59,7 +59,7 @@ export async function addPastRuns(
     script.run(
       client,
       [keys.ended, keys.runs, keys.details, keys.times, keys.shapes, keys.uncopied],
-      [maxRuns, oldestMs, Math.ceil(maxAgeMs / 1_000), mostShapes, ...texts],
+      [maxRuns, oldestMs, Math.ceil(maxAgeMs / 1_000), maxShapes, ...texts],
     ),
   );
 }
@@ -85,10 +85,10 @@ export function redisHistoryStore({ client, prefix, namespaceUid }: HistoryLocat
     return runs.sort(latestFirst);
   };
   return {
-    async pageAfter(last, most) {
+    async pageAfter(last, limit) {
       const runs = await (order ??= readOrder());
       const from = last === undefined ? 0 : runs.findIndex((run) => latestFirst(run, last) > 0);
-      const page = from === -1 ? [] : runs.slice(from, from + most);
+      const page = from === -1 ? [] : runs.slice(from, from + limit);
       if (page.length === 0) return [];
       const uids = page.map(({ uid }) => uid);
       const texts = await answered(client.hmget(keys.runs, ...uids));
@@ -97,7 +97,7 @@ export function redisHistoryStore({ client, prefix, namespaceUid }: HistoryLocat
         return summary === undefined ? [] : [{ ...run, summary }];
       });
       // An empty page would look like the end.
-      if (found.length === 0) return this.pageAfter(page.at(-1), most);
+      if (found.length === 0) return this.pageAfter(page.at(-1), limit);
       return pastWithCosts(new KeptCosts({ client, prefix, namespaceUid }), found);
     },
     async details(uid) {

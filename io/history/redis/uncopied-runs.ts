@@ -20,12 +20,12 @@ export interface UncopiedRuns {
  * while PostgreSQL holds the runs of all namespaces. So the namespace is never taken from Redis, and all text is
  * validated: a value that PostgreSQL rejects would fail the runs of other namespaces too. Throws `BrokerUnavailable`.
  */
-export async function readUncopied(location: HistoryLocation, most: number): Promise<UncopiedRuns> {
+export async function readUncopied(location: HistoryLocation, limit: number): Promise<UncopiedRuns> {
   const { client, prefix, namespaceUid } = location;
   const keys = historyKeys(prefix, namespaceUid);
   // A run that has just ended is left until its cost is final.
   const isFresh = (name: string): boolean => Math.abs(Date.now() - Number(name.split(' ')[1])) < costSettlesWithinMs;
-  const names = (await answered(client.srandmember(keys.uncopied, most))).filter((name) => !isFresh(name));
+  const names = (await answered(client.srandmember(keys.uncopied, limit))).filter((name) => !isFresh(name));
   // If a run has ended twice, the later end is sorted last and wins.
   const ends = names
     .map((name) => name.split(' '))

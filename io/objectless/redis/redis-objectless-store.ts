@@ -10,9 +10,9 @@ import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/
 import { afterlifeSeconds, RunKeys } from '../../runs/run-keys.ts';
 import { RedisRecordStore, type RuleLocation } from '../../sent-canvases/redis/redis-record-store.ts';
 import {
-  droppedAtOnce,
+  trimBatchSize,
   endListOf,
-  owedAtOnce,
+  promisedBatchSize,
   rememberedMs,
   rememberedNames,
   type CanvasRunTransaction,
@@ -60,8 +60,8 @@ const scripts = {
   read: redisScript(lua.readObjectlessLua),
 };
 
-const readAtOnce = 500;
-const askedAtOnce = 200;
+const readBatchSize = 500;
+const requestBatchSize = 200;
 
 export interface CanvasRunStoreLocation {
   readonly client: Redis;
@@ -168,8 +168,8 @@ export class RedisCanvasRunStore implements CanvasRunStore {
   }
 
   async poll(): ReturnType<CanvasRunStore['poll']> {
-    const open = answered(this.#client.zrange(this.#key('asked'), 0, String(askedAtOnce - 1)));
-    const unpaid = answered(this.#client.zrange(this.#key('owed'), 0, String(owedAtOnce - 1)));
+    const open = answered(this.#client.zrange(this.#key('asked'), 0, String(requestBatchSize - 1)));
+    const unpaid = answered(this.#client.zrange(this.#key('owed'), 0, String(promisedBatchSize - 1)));
     const exists = async (key: string): Promise<boolean> => (await answered(this.#client.exists(key))) > 0;
     const others = [this.#revision(), exists(this.#key('records')), exists(this.#key('small'))] as const;
     const [texts, owed, revision, hasRecords, hasReleased] = await Promise.all([open, unpaid, ...others]);
@@ -183,7 +183,7 @@ export class RedisCanvasRunStore implements CanvasRunStore {
   async trim({ nowMs, succeeded, failed, bytes }: CanvasRunRetention): Promise<number> {
     const keys = this.#runKeys;
     const ofRun = [keys.head('*'), keys.slots('*'), keys.kept('*'), keys.outbox('*')];
-    const args = [nowMs, succeeded, failed, bytes, droppedAtOnce, afterlifeSeconds, ...ofRun];
+    const args = [nowMs, succeeded, failed, bytes, trimBatchSize, afterlifeSeconds, ...ofRun];
     return Number(await this.#run(scripts.trim, args));
   }
 
@@ -241,7 +241,7 @@ export class RedisCanvasRunStore implements CanvasRunStore {
 
   /** Reads the texts of as many of these names as fit one call, from the start, and at least one. */
   async #readSome(names: readonly string[]): Promise<readonly SmallRecord[]> {
-    const asked = names.slice(0, readAtOnce);
+    const asked = names.slice(0, readBatchSize);
     const texts = (await this.#run(scripts.read, [limits.fetchedBytes, ...asked])) as readonly string[];
     return asked.slice(0, texts.length / 5).map((name, at) => {
       const [head = '', spec = '', state = '', uid = '', apart = ''] = texts.slice(at * 5, at * 5 + 5);

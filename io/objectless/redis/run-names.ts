@@ -4,7 +4,7 @@ import { run48Of } from '#core/base/task-id.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import { canvasRunKey, RedisCanvasRunStore, type CanvasRunStoreLocation } from './redis-objectless-store.ts';
 
-const scannedAtOnce = 2_000;
+const scanBatchSize = 2_000;
 
 /** Covers the runs of one connection. Methods throw `BrokerUnavailable`. */
 export class RunNames {
@@ -15,7 +15,7 @@ export class RunNames {
   }
 
   /** The newest live runs, and how many others are omitted. */
-  async live(most: number): Promise<{ readonly names: readonly string[]; readonly others: number }> {
+  async live(limit: number): Promise<{ readonly names: readonly string[]; readonly others: number }> {
     const { client } = this.#location;
     const newest = async (order: 'Live' | 'small' | 'driven', count: number) => {
       const key = canvasRunKey(this.#location, order);
@@ -23,7 +23,7 @@ export class RunNames {
       return { names, others: Math.max(0, all - count) };
     };
     // Read in this order, so that a run that the engine takes over meanwhile is not missed.
-    const parts = [await newest('driven', most), await newest('small', most), await newest('Live', most)].toReversed();
+    const parts = [await newest('driven', limit), await newest('small', limit), await newest('Live', limit)].toReversed();
     return { names: parts.flatMap(({ names }) => names), others: parts.reduce((sum, { others }) => sum + others, 0) };
   }
 
@@ -37,7 +37,7 @@ export class RunNames {
     for (const record of await new RedisCanvasRunStore(this.#location).records.read([...run48s]))
       if (record !== undefined) found.set(run48Of(record.uid), record.name);
     for (let cursor = '0'; found.size < run48s.size;) {
-      const [next, texts] = await answered(client.hscan(key, cursor, 'COUNT', scannedAtOnce));
+      const [next, texts] = await answered(client.hscan(key, cursor, 'COUNT', scanBatchSize));
       for (let at = 0; at < texts.length; at += 2) {
         const run48 = run48Of(texts[at + 1] ?? '');
         if (run48s.has(run48)) found.set(run48, texts[at] ?? '');

@@ -8,7 +8,7 @@ import { answered } from '../../brokers/redis/answered.ts';
 import { storedText } from './stored-text.ts';
 
 /** The COUNT of one SCAN call, and the maximum number of calls. */
-const [KEYS_A_CALL, MOST_CALLS] = [1_000, 200];
+const [KEYS_A_CALL, MAX_SCAN_CALLS] = [1_000, 200];
 
 /** Where the results of one connection are stored. */
 export interface ResultStoreLocation {
@@ -31,7 +31,7 @@ function keyPrefixes(prefix: string): readonly string[] {
 export async function readKept(
   { client, prefix }: ResultStoreLocation,
   ids: readonly string[],
-  mostBytes: number,
+  maxBytes: number,
 ): Promise<readonly KeptResult[]> {
   const found = new Map<string, KeptResult>();
   for (const keyPrefix of keyPrefixes(prefix)) {
@@ -41,7 +41,7 @@ export async function readKept(
       calls
         .strlen(key)
         .pttl(key)
-        .getrangeBuffer(key, 0, mostBytes - 1);
+        .getrangeBuffer(key, 0, maxBytes - 1);
     }
     const answers = (await answered(calls.exec())) ?? [];
     ids.forEach((id, at) => {
@@ -49,7 +49,7 @@ export async function readKept(
       // A key of another type replies with an error. It holds no result.
       if (typeof length !== 'number' || length === 0 || !Buffer.isBuffer(text) || found.has(id)) return;
       const expiresAtMs = Number(lifeMs) > 0 ? Date.now() + Number(lifeMs) : undefined;
-      found.set(id, { id, bytes: length, text: storedText(text), isWhole: length <= mostBytes, expiresAtMs });
+      found.set(id, { id, bytes: length, text: storedText(text), isWhole: length <= maxBytes, expiresAtMs });
     });
   }
   return [...found.values()];
@@ -59,16 +59,16 @@ export async function readKept(
  * Scans for the ids of results, unordered. In a large Redis it may not find them all. Throws `BrokerUnavailable`, with
  * `isForbidden` if the account may not list keys.
  */
-export async function findKept({ client, prefix }: ResultStoreLocation, most: number): Promise<readonly string[]> {
+export async function findKept({ client, prefix }: ResultStoreLocation, limit: number): Promise<readonly string[]> {
   const [keyPrefix = resultKeyPrefix] = keyPrefixes(prefix);
   const pattern = `${keyPrefix.replace(/[\\*?[\]]/g, '\\$&')}*`;
   const ids = new Set<string>();
   let cursor = '0';
-  for (let calls = 0; calls < MOST_CALLS && ids.size < most; calls += 1) {
+  for (let calls = 0; calls < MAX_SCAN_CALLS && ids.size < limit; calls += 1) {
     const [next, keys] = await answered(client.scan(cursor, 'MATCH', pattern, 'COUNT', KEYS_A_CALL));
     for (const key of keys) ids.add(key.slice(keyPrefix.length));
     cursor = next;
     if (cursor === '0') break;
   }
-  return [...ids].slice(0, most);
+  return [...ids].slice(0, limit);
 }

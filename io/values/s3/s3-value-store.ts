@@ -21,9 +21,9 @@ import { TemporaryKeys, type Keys } from './temporary-keys.ts';
 /** A server that sends nothing for this long counts as unreachable. */
 const SILENT_MS = 30_000;
 /** The most keys that S3 lists in one response. */
-const MOST_LISTED = 1_000;
+const LIST_PAGE_SIZE = 1_000;
 /** A long list has an object for each member, and deleting them sequentially would take hours. */
-const DELETED_AT_ONCE = 16;
+const DELETE_CONCURRENCY = 16;
 const THROTTLED_STATUSES: readonly number[] = [429, 503];
 const emptyDigest = createHash('sha256').digest('hex');
 
@@ -113,7 +113,7 @@ export class S3ValueStore implements ValueStore {
     do {
       page = await this.#list(`${run}/`, page?.next);
       const { names } = page;
-      for (const part of chunksOf(names, DELETED_AT_ONCE)) await Promise.all(part.map((name) => this.#remove(name)));
+      for (const part of chunksOf(names, DELETE_CONCURRENCY)) await Promise.all(part.map((name) => this.#remove(name)));
     } while (page.next !== undefined);
   }
 
@@ -127,7 +127,7 @@ export class S3ValueStore implements ValueStore {
     const { bucket, prefix } = this.#options.address;
     const query = {
       'list-type': '2',
-      'max-keys': String(MOST_LISTED),
+      'max-keys': String(LIST_PAGE_SIZE),
       prefix: joined(prefix, start),
       ...(after === undefined ? {} : { 'continuation-token': after }),
     };

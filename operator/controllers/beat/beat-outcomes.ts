@@ -58,7 +58,7 @@ export class BeatOutcomes {
   async #search(runs: readonly OpenRun[], kept: KeptAttempts, nowMs: number): Promise<readonly EndedAttempt[]> {
     if (runs.length === 0) return [];
     const ids = new Set(runs.map(({ id }) => id));
-    const fromMs = runs.reduce((least, run) => Math.min(least, this.#searchedUntilMs.get(run) ?? run.sentAtMs), nowMs);
+    const fromMs = runs.reduce((earliest, run) => Math.min(earliest, this.#searchedUntilMs.get(run) ?? run.sentAtMs), nowMs);
     const times = { sinceMs: fromMs - maxAggregationDelayMs, untilMs: Infinity };
     const found = await searchRing(kept, 'others', { ...times, most: Infinity, isWanted: ({ id }) => ids.has(id) });
     for (const run of runs) this.#searchedUntilMs.set(run, nowMs);

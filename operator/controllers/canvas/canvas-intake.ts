@@ -3,7 +3,7 @@
 // have sent and may be waiting for. The controller in `canvas-queue.ts` calls it.
 import type { CanvasBound } from '#core/resources/takes-canvases-reasons.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { MOST_CANVASES, type WaitingMessage } from '#io/brokers/canvas-broker.ts';
+import { CANVAS_BATCH_SIZE, type WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Requeue } from '../../control/controller.ts';
@@ -16,7 +16,7 @@ import { InnerCanvases } from './inner-canvases.ts';
 import { takeCanvases, type Taken } from './take-canvas.ts';
 
 /** Maximum number of Workflow objects that one queue creates concurrently. */
-const objectsAtOnce = 8;
+const workflowCreateConcurrency = 8;
 const pollIntervalMs = 250;
 /** The delay that collects canvases arriving in quick succession into one batch, which costs much less for each. */
 const gatherMs = 20;
@@ -84,8 +84,8 @@ export class CanvasIntake {
 
   async #takeOldest(pass: Pass, capacity: CanvasQueueCapacity): Promise<Requeue | undefined> {
     const { queue, ports } = pass;
-    const [key, most] = [keyOf(queue), mostAtOnce(queue, capacity)];
-    const waiting = await ports.canvases.oldest(wireNameOf(queue), most);
+    const [key, batchSize] = [keyOf(queue), maxBatchSize(queue, capacity)];
+    const waiting = await ports.canvases.oldest(wireNameOf(queue), batchSize);
     const taken = await this.#take(waiting, pass, capacity);
     if (taken.includes('NoRoom')) {
       if (capacity.bound !== undefined) this.#bounds.set(key, capacity.bound);
@@ -93,7 +93,7 @@ export class CanvasIntake {
       return { requeueAfterMs: 0 };
     }
     this.#blockedUntilMs.delete(key);
-    if (waiting.length < most || !isTight(this.#bounds.get(key), capacity)) this.#bounds.delete(key);
+    if (waiting.length < batchSize || !isTight(this.#bounds.get(key), capacity)) this.#bounds.delete(key);
     if (waiting.length === 0) return this.#awaitMessage(pass, capacity);
     if (taken.includes('Waits')) return { requeueAfterMs: pollIntervalMs };
     return { requeueAfterMs: makesObjects(queue, capacity) ? 0 : delayAfterBatchMs(waiting.length) };
@@ -109,7 +109,7 @@ export class CanvasIntake {
   /** Admits child canvases from anywhere in a full queue, because the runs that fill it may be waiting for them. */
   async #takeInner(pass: Pass, capacity: CanvasQueueCapacity): Promise<Requeue | undefined> {
     const { queue, inner } = pass;
-    const found = await inner.next(queue, mostAtOnce(queue, capacity));
+    const found = await inner.next(queue, maxBatchSize(queue, capacity));
     const taken = await this.#take(await Promise.all(found.map((each) => each.open())), pass, capacity);
     if (taken.includes('NoRoom')) return { requeueAfterMs: blockedForMs };
     if (taken.includes('Waits')) return { requeueAfterMs: pollIntervalMs };
@@ -150,17 +150,17 @@ export class CanvasIntake {
  * sending the next, and none after a full batch.
  */
 function delayAfterBatchMs(taken: number): number {
-  return taken === 1 || taken === MOST_CANVASES ? 0 : gatherMs;
+  return taken === 1 || taken === CANVAS_BATCH_SIZE ? 0 : gatherMs;
 }
 
-function mostAtOnce(queue: TaskQueue, capacity: CanvasQueueCapacity): number {
-  return Math.min(capacity.runs, makesObjects(queue, capacity) ? objectsAtOnce : MOST_CANVASES);
+function maxBatchSize(queue: TaskQueue, capacity: CanvasQueueCapacity): number {
+  return Math.min(capacity.runs, makesObjects(queue, capacity) ? workflowCreateConcurrency : CANVAS_BATCH_SIZE);
 }
 
 /** Whether a limit should still be reported. A backlog that advances by only a few runs at a time is still limited. */
 function isTight(bound: CanvasBound | undefined, { runs, engineRuns }: CanvasQueueCapacity): boolean {
-  if (bound === 'MaxRunning') return runs <= MOST_CANVASES;
-  return bound !== 'WorkflowsForbidden' && engineRuns <= MOST_CANVASES;
+  if (bound === 'MaxRunning') return runs <= CANVAS_BATCH_SIZE;
+  return bound !== 'WorkflowsForbidden' && engineRuns <= CANVAS_BATCH_SIZE;
 }
 
 function makesObjects({ spec }: TaskQueue, { places }: CanvasQueueCapacity): boolean {

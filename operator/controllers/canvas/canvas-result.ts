@@ -23,9 +23,9 @@ import { endIdsOfWorkflow } from './end-given-ids.ts';
 import type { RevokedCanvases } from './revoked-canvases.ts';
 
 /** An outcome older than this is never stored. Celery keeps results for a day. */
-const mostKeptMs = 24 * 3_600_000;
+const maxOutcomeAgeMs = 24 * 3_600_000;
 /** An outcome this recent is always stored, however soon the app lets results expire. */
-const leastKeptMs = 60_000;
+const minOutcomeAgeMs = 60_000;
 /** How long after a revoke Celery's workers may still write REVOKED under the id, whatever the canvas does. */
 const doubtfulMs = 5_000;
 const pollIntervalMs = 500;
@@ -179,8 +179,8 @@ export class CanvasResultController implements Controller {
  * its tasks, so the longest time applies.
  */
 function outcomeAgeLimitMs(workflow: Workflow): number {
-  if (workflow.status?.resultTaskId === undefined) return mostKeptMs;
-  return Math.min(Math.max(keptMsOf(workflow), leastKeptMs), mostKeptMs);
+  if (workflow.status?.resultTaskId === undefined) return maxOutcomeAgeMs;
+  return Math.min(Math.max(keptMsOf(workflow), minOutcomeAgeMs), maxOutcomeAgeMs);
 }
 
 /** How long all results of a run stay in the result store. */

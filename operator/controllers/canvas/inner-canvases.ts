@@ -2,7 +2,7 @@
 // despite the limit, because a parent that waits for its child would otherwise deadlock the queue. The search is
 // throttled in time and memory.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { MOST_CANVASES, type CanvasBroker, type FoundMessage, type HandedOut } from '#io/brokers/canvas-broker.ts';
+import { CANVAS_BATCH_SIZE, type CanvasBroker, type FoundMessage, type HandedOut } from '#io/brokers/canvas-broker.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
@@ -69,23 +69,23 @@ export class InnerCanvases {
   }
 
   /** Searches the next page, and returns up to `maxCount` canvases that have borrowed a permit. */
-  async next(queue: TaskQueue, most: number): Promise<readonly FoundMessage[]> {
+  async next(queue: TaskQueue, maxCount: number): Promise<readonly FoundMessage[]> {
     if (this.#deps.timers.nowMs() < this.#dueMs) return [];
     await this.#search(queue);
     if (this.#found.size === 0) return [];
     const { timers } = this.#deps;
     const beganMs = timers.nowMs();
-    const chosen = this.#choose(queue, most);
+    const chosen = this.#choose(queue, maxCount);
     this.#dueMs = Math.max(this.#dueMs, timers.nowMs() + (timers.nowMs() - beganMs) * pauseFactor);
     return chosen;
   }
 
-  #choose(queue: TaskQueue, most: number): readonly FoundMessage[] {
+  #choose(queue: TaskQueue, maxCount: number): readonly FoundMessage[] {
     const isGoing = runningIn(queue.metadata.namespace, this.#deps);
     this.#lent.collect(isGoing);
     const chosen: FoundMessage[] = [];
     for (const [text, { message, lenders }] of this.#found) {
-      if (chosen.length >= Math.min(most, MOST_CANVASES)) break;
+      if (chosen.length >= Math.min(maxCount, CANVAS_BATCH_SIZE)) break;
       const going = lenders.filter(isGoing);
       const lender = going.find((name) => this.#lent.isFree(name));
       if (going.length === 0) this.forget(text);

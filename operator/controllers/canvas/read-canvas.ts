@@ -75,7 +75,7 @@ export interface CanvasEnd {
 }
 
 /** Everything that parsing a message depends on, as plain data that can be sent to a thread. */
-export interface CanvasFacts extends Partial<Pick<BrokerTraits, 'servesHighestFirst' | 'mostHeaderBytes'>> {
+export interface CanvasFacts extends Partial<Pick<BrokerTraits, 'servesHighestFirst' | 'maxHeaderBytes'>> {
   readonly queue: TaskQueue;
   /** The TaskQueues of the queue's connection. */
   readonly queues: readonly TaskQueue[];

@@ -67,10 +67,10 @@ function withWarning(reading: WantedWorkflow, { undeclared, failures, silent }: 
 /** While the app of a pool has not replied, an earlier reply may come from an earlier image, and does not count. */
 async function readWithAnswer(text: string, answer: DeclaredAnswer, { queue, deps, ports }: ReadContext) {
   const { options, unanswered } = answer;
-  const { servesHighestFirst, mostHeaderBytes } = ports.connection.broker.traits;
+  const { servesHighestFirst, maxHeaderBytes } = ports.connection.broker.traits;
   const reading = await ports.reader.read(text, {
     ...{ queue, queues: queuesOf(deps.reflectors, ports.connection.ref), declared: options },
-    ...{ nowMs: deps.nowMs(), servesHighestFirst, mostHeaderBytes },
+    ...{ nowMs: deps.nowMs(), servesHighestFirst, maxHeaderBytes },
   });
   const isDeclared = (task: string): boolean => unanswered?.certain.has(task) ?? Object.hasOwn(options, task);
   const undeclared = reading.is === 'Workflow' ? reading.tasks.filter((task) => !isDeclared(task)) : [];

@@ -10,7 +10,7 @@ import type { CanvasPorts } from './canvas-ports.ts';
 import { endIdsOfMessage } from './end-given-ids.ts';
 
 /** The same number of revoked ids that Celery's workers remember. */
-const mostRemembered = 50_000;
+const maxRevokedIds = 50_000;
 
 const revokedEnd = { status: 'REVOKED', exception: celeryException('TaskRevokedError', 'revoked') } as const;
 
@@ -62,7 +62,7 @@ export class RevokedCanvases {
   #remember(ids: readonly string[]): void {
     for (const id of ids) this.#ids.add(id);
     for (const id of this.#ids) {
-      if (this.#ids.size <= mostRemembered) break;
+      if (this.#ids.size <= maxRevokedIds) break;
       this.#ids.delete(id);
     }
   }

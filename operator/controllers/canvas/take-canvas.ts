@@ -62,7 +62,7 @@ const longMessage = 16 * 1024;
  * Maximum number of distinct warnings of one kind for a queue. They may differ for each canvas, and each costs a write.
  */
 const maxWarningsPerKind = 20;
-const longestWhy = 900;
+const maxReasonLength = 900;
 
 /** Takes the given messages of a canvas queue, and returns what happened to each. */
 export async function takeCanvases(
@@ -199,8 +199,8 @@ function warnOfRefusal(
   { exception }: CanvasEnd,
   { queue, deps, noted }: QueueContext & Pick<Intake, 'noted'>,
 ): void {
-  const why = cutText(plainLine(exceptionRepr(exception)), longestWhy);
-  deps.log.warn({ taskQueue: keyOf(queue), taskId: cutText(id, longestWhy), why }, 'a canvas was refused');
+  const why = cutText(plainLine(exceptionRepr(exception)), maxReasonLength);
+  deps.log.warn({ taskQueue: keyOf(queue), taskId: cutText(id, maxReasonLength), why }, 'a canvas was refused');
   if (!recordIfNew(noted, `${keyOf(queue)} refusal `, why)) return;
   deps.events.recordEvent({
     ...{ resource: resources.taskQueues, regarding: queue, type: 'Warning', action: 'Create' },

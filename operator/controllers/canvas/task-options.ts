@@ -11,7 +11,7 @@ const againMs = 1_000;
  * task.
  */
 export const patienceMs = 30_000;
-const mostNames = 10_000;
+const maxTrackedTasks = 10_000;
 
 /** Queries the workers, unless they replied less than `maxAgeMs` ago. */
 export type AskForOptions = (maxAgeMs: number) => Promise<DeclaredAnswer>;
@@ -62,7 +62,7 @@ export class TaskOptions {
     for (const task of undeclared) if (!this.#missedAtMs.has(task)) this.#missedAtMs.set(task, nowMs);
     const isAwaited = undeclared.some((task) => nowMs - (this.#missedAtMs.get(task) ?? nowMs) < patienceMs);
     for (const task of this.#missedAtMs.keys()) {
-      if (this.#missedAtMs.size <= mostNames) break;
+      if (this.#missedAtMs.size <= maxTrackedTasks) break;
       this.#missedAtMs.delete(task);
     }
     return isAwaited;

@@ -1,7 +1,7 @@
 // Detects jumps of the wall clock, so that the CronWorkflow controller can recompute its timers.
 import type { ScheduleDeps } from './schedule-deps.ts';
 
-const compareEveryMs = 600_000;
+const checkIntervalMs = 600_000;
 const toleratedMs = 1_000;
 
 /**
@@ -12,12 +12,12 @@ const toleratedMs = 1_000;
 export function onClockJump({ nowMs, timers }: ScheduleDeps, jumped: () => void): () => void {
   let aheadMs = nowMs() - timers.nowMs();
   const compare = (): void => {
-    stop = timers.after(compareEveryMs, compare);
+    stop = timers.after(checkIntervalMs, compare);
     const nowAheadMs = nowMs() - timers.nowMs();
     if (Math.abs(nowAheadMs - aheadMs) <= toleratedMs) return;
     aheadMs = nowAheadMs;
     jumped();
   };
-  let stop = timers.after(compareEveryMs, compare);
+  let stop = timers.after(checkIntervalMs, compare);
   return () => stop();
 }

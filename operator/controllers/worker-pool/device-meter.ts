@@ -18,7 +18,7 @@ import type { Pod } from '../../observed/observed-objects.ts';
 import { heldSinceMs, holdsNode } from '../../observed/pod-facts.ts';
 
 /** How often the totals in status are updated while pods hold devices. */
-const writeEveryMs = 5 * 60_000;
+const writeIntervalMs = 5 * 60_000;
 /**
  * How often the workers' reports are sampled. A killed worker loses its total, so its work since the last sample is
  * lost.
@@ -70,7 +70,7 @@ export class DeviceMeter {
     // Without pods there is nothing to write. A write just as the first pod appears would mark that pod as counted.
     const shownAtMs = earlier.size === 0 ? nowMs : known.shownAtMs;
     const next = { ...known, closed: sumOf(known.closed, gone), accounts, atMs: nowMs, shownAtMs };
-    const isDue = accounts.size === 0 ? gone.length > 0 : nowMs - shownAtMs >= writeEveryMs;
+    const isDue = accounts.size === 0 ? gone.length > 0 : nowMs - shownAtMs >= writeIntervalMs;
     this.#meter = isDue ? { ...next, shown: showing(next), shownAtMs: nowMs } : next;
     return this.#meter.shown;
   }
@@ -79,7 +79,7 @@ export class DeviceMeter {
   recheckAtMs(): number | undefined {
     const meter = this.#meter;
     if (meter === undefined || meter.accounts.size === 0) return undefined;
-    return Math.min(meter.atMs + checkIntervalMs, meter.shownAtMs + writeEveryMs);
+    return Math.min(meter.atMs + checkIntervalMs, meter.shownAtMs + writeIntervalMs);
   }
 }
 

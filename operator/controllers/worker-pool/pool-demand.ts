@@ -18,7 +18,7 @@ import { connectionKeyOf } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../../depths/depth-reading.ts';
 import { keyedQueues } from '../../depths/keyed-queues.ts';
 import type { PoolQueues } from '../../observed/pool-queues.ts';
-import { loadsOf, mostStartsOf } from './queue-loads.ts';
+import { loadsOf, maxStartsOf } from './queue-loads.ts';
 
 /** A pool whose queues are known. */
 export interface ServingPool {
@@ -105,7 +105,7 @@ export function findQueueCapacities(
       .filter(({ queues }) => queues.includes(queue))
       .map(({ key, capacity, stuck }) => (stuck?.running ?? capacity) - sumDemand(demands.get(key) ?? noDemand));
     const inFlight = loads.get(queue)?.inFlight ?? new Map<string, number>();
-    const most = isShutOut(own, queue, sources) ? 0 : mostStartsOf(sources.reading, queue, inFlight);
+    const most = isShutOut(own, queue, sources) ? 0 : maxStartsOf(sources.reading, queue, inFlight);
     return { elsewhere: free.reduce((sum, tasks) => sum + Math.max(0, tasks), 0), most };
   };
   return new Map(own.queues.queueNames.map((queue) => [queueKey(own.queues.ref.name, queue), capacityOf(queue)]));
@@ -133,15 +133,15 @@ function divide(own: ServingPool, pools: readonly ServingPool[], sources: Demand
     return {
       key: keyOf(pool),
       queues: queues.queueNames.filter((queue) => !isShutOut({ pool, queues }, queue, sources)),
-      capacity: mostPodsOf(pool) * tasksPerPod,
+      capacity: maxPodsOf(pool) * tasksPerPod,
       stuck: stuckCapacityOf(pool, stuckOf(keyOf(pool)), tasksPerPod),
     };
   });
-  const leastPerSlot = (queue: string): number => {
+  const minTasksPerSlot = (queue: string): number => {
     const serving = rivals.filter(({ queues }) => queues.queueNames.includes(queue));
     return Math.min(...serving.map(({ pool }) => tasksPerSlotOf(pool, taskMsOf(pool))));
   };
-  const loads = withoutEarly(loadsOf(queueNames, { reading, poolKeyOf, tasksPerSlotOf: leastPerSlot }), dueFractions);
+  const loads = withoutEarly(loadsOf(queueNames, { reading, poolKeyOf, tasksPerSlotOf: minTasksPerSlot }), dueFractions);
   return { shares, loads, demands: divideDemand(shares, loads) };
 }
 
@@ -161,7 +161,7 @@ function tasksPerSlotOf({ spec }: WorkerPool, taskMs: number | undefined): numbe
   return targetWait === undefined ? tasksPerSlot : tasksPerSlotWithin(parseDurationMs(targetWait) ?? 0, taskMs);
 }
 
-function mostPodsOf({ spec }: WorkerPool): number {
+function maxPodsOf({ spec }: WorkerPool): number {
   return spec.autoscaling?.maxReplicas ?? spec.replicas ?? 1;
 }
 

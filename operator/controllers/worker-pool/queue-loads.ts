@@ -47,7 +47,7 @@ function limited(queue: string, load: QueueLoad, { reading, tasksPerSlotOf }: Lo
 /**
  * Maximum number of predicted tasks that the rules of a queue would let start at once. They may all have the same key.
  */
-export function mostStartsOf(reading: DepthReading, queue: string, inFlight: QueueLoad['inFlight']): number {
+export function maxStartsOf(reading: DepthReading, queue: string, inFlight: QueueLoad['inFlight']): number {
   const rules = parseRules(reading.rules?.get(queue)?.text ?? '');
   const ofKey = defined({ maxInFlight: rules.byKey?.maxInFlight, everyMs: rules.byKey?.everyMs });
   const all = startingSoon({ waiting: Number.MAX_SAFE_INTEGER, held: 0, inFlight }, rules, 0);

@@ -10,7 +10,7 @@ import type { Requeue } from '../../control/controller.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 
-const longestMessage = 4_000;
+const maxMessageLength = 4_000;
 
 /** Creates the controller. The status is only informative: each run validates its template again. */
 export function createWorkflowTemplateController(deps: ControllerDeps): ControllerSetup {
@@ -41,7 +41,7 @@ function statusOf({ metadata: { generation }, spec, status }: WorkflowTemplate, 
   const parsed = parseTemplate(spec);
   const verdict: Omit<Verdict, 'type'> = parsed.ok
     ? { status: 'True', reason: 'Valid', message: 'Workflows can be made from it' }
-    : { status: 'False', reason: 'Invalid', message: cutText(summariseProblems(parsed.error), longestMessage) };
+    : { status: 'False', reason: 'Invalid', message: cutText(summariseProblems(parsed.error), maxMessageLength) };
   const names = parsed.ok
     ? parsed.value.parameters.map((each) => (each.default === undefined ? each.name : `[${each.name}]`))
     : [];

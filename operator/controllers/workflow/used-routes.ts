@@ -9,7 +9,7 @@ import { wireNameOf } from '../../observed/routed-queue.ts';
 import { NamespaceRoutes, type Routes } from './workflow-router.ts';
 
 /** Maximum number of tracked names, since users choose them. Beyond it, every change is assumed to affect runs. */
-const mostNames = 10_000;
+const maxTrackedNames = 10_000;
 
 /** The routes of one namespace, and the names that have been looked up in them. */
 export class UsedRoutes implements Routes {
@@ -31,7 +31,7 @@ export class UsedRoutes implements Routes {
     const before = this.#size;
     this.#track(this.#tasks, asked.task);
     this.#track(this.#taskQueues, asked.queue ?? asked.defaultQueue);
-    if (this.#routes === undefined || (this.#isPartial && (this.#size > before || before >= mostNames))) {
+    if (this.#routes === undefined || (this.#isPartial && (this.#size > before || before >= maxTrackedNames))) {
       const { taskQueues, workerPools } = this.#reflectors;
       this.#routes = new NamespaceRoutes(taskQueues.group(this.#namespace), workerPools.group(this.#namespace));
       this.#isPartial = false;
@@ -68,7 +68,7 @@ export class UsedRoutes implements Routes {
   }
 
   #track(names: Set<string>, name: string | undefined): void {
-    if (name !== undefined && this.#size < mostNames) names.add(name);
+    if (name !== undefined && this.#size < maxTrackedNames) names.add(name);
   }
 
   #isUsed(name: string, queue: TaskQueue | undefined): boolean {
@@ -76,7 +76,7 @@ export class UsedRoutes implements Routes {
   }
 
   #changed(isUsed: boolean): boolean {
-    const concerns = isUsed || this.#size >= mostNames;
+    const concerns = isUsed || this.#size >= maxTrackedNames;
     if (concerns) this.#routes = undefined;
     this.#isPartial = true;
     return concerns;

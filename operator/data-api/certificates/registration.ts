@@ -18,7 +18,7 @@ export interface RegistrationOptions {
 }
 
 /** The backoff before the APIService is created again after the operator has removed it. It doubles each time. */
-const [FIRST_WAIT_MS, LONGEST_WAIT_MS] = [30_000, 3_600_000];
+const [FIRST_WAIT_MS, MAX_BACKOFF_MS] = [30_000, 3_600_000];
 
 /**
  * Makes the API server proxy requests for our group to this server. The chart cannot do that: an APIService whose
@@ -48,7 +48,7 @@ export class Registration {
       this.#notBeforeMs = Date.now() + this.#waitMs;
       const why = `may the API server connect to the pods of the data API, at port ${port}? See dataApi.port and dataApi.hostNetwork of the chart`;
       log.warn({ againInSeconds: this.#waitMs / 1000 }, `the registration at the API server was removed: ${why}`);
-      this.#waitMs = Math.min(this.#waitMs * 2, LONGEST_WAIT_MS);
+      this.#waitMs = Math.min(this.#waitMs * 2, MAX_BACKOFF_MS);
     }
     if (found === undefined && Date.now() < this.#notBeforeMs) return;
     await this.#write(caBundle);

@@ -24,7 +24,7 @@ import type { ObjectRef, Page, Selection, ServedResource } from './served-resour
  * Maximum number of messages that are counted by task name. The dashboard polls backlogs, and this many take under a
  * tenth of a second.
  */
-const MOST_COUNTED = 20_000;
+const MAX_COUNTED = 20_000;
 
 /** A list has only totals. A single Backlog also has counts by task name and by key. */
 export class Backlogs implements ServedResource<Backlog> {
@@ -135,7 +135,7 @@ async function countNames({ contents }: OpenQueue): Promise<Pick<Backlog, 'tasks
   const search = contents.waiting.search({ matches: () => false });
   const endsAtMs = performance.now() + 2_000;
   let counted = 0;
-  while (counted < MOST_COUNTED && performance.now() < endsAtMs) {
+  while (counted < MAX_COUNTED && performance.now() < endsAtMs) {
     const step = await search.next(1);
     // Only the first stage is counted. The schedule comes after it.
     if (step === undefined || search.place.stage > 0) break;

@@ -14,7 +14,7 @@ import type { QueueGateway } from './queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /** The approximate maximum page size, which also applies to requests without a limit. */
-const MOST = 10_000;
+const MAX_PAGE_SIZE = 10_000;
 
 interface CacheLocation {
   /** `namespace/connection`. Caches are listed in this order. */
@@ -40,7 +40,7 @@ export class CacheEntries implements ServedResource<ShownEntry> {
 
   /** The continue token `after` is the name of a cache plus a Redis cursor. */
   async list(selection: Selection): Promise<Page<ShownEntry>> {
-    const { namespace, limit = MOST, after = ' 0' } = selection;
+    const { namespace, limit = MAX_PAGE_SIZE, after = ' 0' } = selection;
     const [, first = '', begin] = /^(\S*) (\d+)$/.exec(after) ?? [];
     if (begin === undefined) throw invalidToken();
     const [items, warnings]: [ShownEntry[], string[]] = [[], []];
@@ -48,7 +48,7 @@ export class CacheEntries implements ServedResource<ShownEntry> {
     for (const location of locations.filter(({ name }) => name >= first)) {
       let cursor = location.name === first ? begin : '0';
       do {
-        if (items.length >= Math.min(limit, MOST)) return { items, warnings, next: `${location.name} ${cursor}` };
+        if (items.length >= Math.min(limit, MAX_PAGE_SIZE)) return { items, warnings, next: `${location.name} ${cursor}` };
         const { entries, next } = await answered(location.store.page(cursor, Date.now()));
         items.push(...entries.map((entry) => showEntry(entry, location.namespace)).filter(isWantedBy(selection)));
         cursor = next;

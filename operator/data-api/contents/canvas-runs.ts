@@ -29,8 +29,8 @@ import type { CanvasRunGateway, CanvasRunLocation } from './objectless-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
-const MOST = 10_000;
-const [FEWEST_AT_ONCE, AT_ONCE] = [100, 500];
+const MAX_PAGE_SIZE = 10_000;
+const [MIN_BATCH_SIZE, MAX_BATCH_SIZE] = [100, 500];
 
 /** A page ends after this time even if it is not full, because the dashboard searches as the user types. */
 const PAGE_MS = 5_000;
@@ -61,7 +61,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     this.#gateway = gateway;
   }
 
-  async list({ namespace, labels, fields, limit = MOST, after }: Selection): Promise<Page<CanvasRun>> {
+  async list({ namespace, labels, fields, limit = MAX_PAGE_SIZE, after }: Selection): Promise<Page<CanvasRun>> {
     const asked = canvasRunSelectionOf(labels, fields);
     if (!asked.ok) throw new ApiFailure('BadRequest', asked.error);
     const { name, isWanted } = asked.value;
@@ -77,7 +77,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
       from,
       warnings,
     )) {
-      const isFull = items.size >= Math.min(limit, MOST);
+      const isFull = items.size >= Math.min(limit, MAX_PAGE_SIZE);
       if (last !== undefined && (isFull || performance.now() > endsAtMs))
         return { items: [...items.values()], warnings, next: textOf(last) };
       if (isWanted(run)) items.set(run.metadata.uid, abridgeCanvasRun(run));
@@ -137,7 +137,7 @@ function partsOf(
   limit: number,
 ): readonly Part[] {
   // One more than the limit shows that there is a next page.
-  const asked = { most: Math.max(FEWEST_AT_ONCE, Math.min(AT_ONCE, limit + 1)), skipsSmall, smallWith };
+  const asked = { most: Math.max(MIN_BATCH_SIZE, Math.min(MAX_BATCH_SIZE, limit + 1)), skipsSmall, smallWith };
   const parts = shelves.flatMap((shelf) =>
     places.map((place) => ({
       shelf,

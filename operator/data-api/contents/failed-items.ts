@@ -10,8 +10,8 @@ import type { TaskSlot } from '#core/workflow/status/step-rows.ts';
 import { isUnavailable } from '#core/workflow/values/value-failure.ts';
 
 /** The limits for one page on what is read and what is shown. Beyond them, items are shown without their values. */
-const [mostRead, mostShown] = [limits.listBytes, 4 * 2 ** 20];
-const textsAtOnce = 16;
+const [maxReadLength, maxShownLength] = [limits.listBytes, 4 * 2 ** 20];
+const readBatchSize = 16;
 
 export type ReadTexts = (slots: readonly number[]) => Promise<ReadonlyMap<number, JsonText>>;
 
@@ -31,10 +31,10 @@ export class FailedItems {
     this.#read = read;
   }
 
-  async of(task: TaskSlot, mostCharacters: number): Promise<readonly ShownItem[]> {
-    while (this.#shownLength < mostShown) {
+  async of(task: TaskSlot, maxCharacters: number): Promise<readonly ShownItem[]> {
+    while (this.#shownLength < maxShownLength) {
       try {
-        const items = itemsWithValues(this.#view, task, mostCharacters);
+        const items = itemsWithValues(this.#view, task, maxCharacters);
         this.#shownLength += items.reduce((sum, { value = '' }) => sum + value.length, 0);
         return items;
       } catch (error) {
@@ -49,8 +49,8 @@ export class FailedItems {
   async #fetch(slots: readonly number[]): Promise<boolean> {
     const known = this.#texts.size;
     const wanted = slots.filter((slot) => !this.#texts.has(slot));
-    for (let from = 0; from < wanted.length && this.#readLength < mostRead; from += textsAtOnce) {
-      const asked = wanted.slice(from, from + textsAtOnce);
+    for (let from = 0; from < wanted.length && this.#readLength < maxReadLength; from += readBatchSize) {
+      const asked = wanted.slice(from, from + readBatchSize);
       const found = await this.#read(asked);
       for (const slot of asked) this.#texts.set(slot, found.get(slot));
       for (const text of found.values()) this.#readLength += text.length;

@@ -28,7 +28,7 @@ const FRESH_MS = 2_000;
  * Maximum number of the newest live CanvasRuns that are listed per connection, and likewise of worker-driven ones. Each
  * has to be opened.
  */
-const MOST_LIVE = 10_000;
+const MAX_LIVE_RUNS = 10_000;
 
 /** Requests only the columns that kubectl prints, which is cheaper than the full objects. */
 export class ListedWorkflows {
@@ -54,7 +54,7 @@ export class ListedWorkflows {
 
   /** Of the CanvasRuns only the live ones are listed, because thousands may end each minute. */
   async #read(namespace: string): Promise<Listed> {
-    const live = await this.#canvasRuns.askNames(namespace, (names) => names.live(MOST_LIVE));
+    const live = await this.#canvasRuns.askNames(namespace, (names) => names.live(MAX_LIVE_RUNS));
     const listed = [
       ...live.flatMap(({ names }) => names).map((name) => ({ name, hasEnded: false })),
       ...(await readTable(this.#client, namespace)),

@@ -17,7 +17,7 @@ export interface PastRun extends StoredSummary {
  * The limits on how many runs are read from a store per request. A list across all namespaces starts with a page from
  * each store, so with many stores each page is smaller, to keep the total within the last limit.
  */
-const [MOST_OF_ONE, LEAST_OF_ONE, MOST_OF_ALL] = [500, 10, 10_000];
+const [MAX_BATCH_SIZE, MIN_BATCH_SIZE, MAX_TOTAL_BATCH_SIZE] = [500, 10, 10_000];
 
 /** Which ended runs are read. */
 interface PastRunRange {
@@ -39,7 +39,7 @@ export async function* pastRuns(
   warnings: string[],
 ): AsyncGenerator<PastRun> {
   const locations = await historyLocationsOf(history, namespace, warnings);
-  const atOnce = Math.max(LEAST_OF_ONE, Math.min(MOST_OF_ONE, Math.floor(MOST_OF_ALL / locations.length)));
+  const atOnce = Math.max(MIN_BATCH_SIZE, Math.min(MAX_BATCH_SIZE, Math.floor(MAX_TOTAL_BATCH_SIZE / locations.length)));
   const streams = locations.map((place) => runsOf(place, { ...range, atOnce }, warnings));
   const heads = await Promise.all(streams.map((stream) => stream.next()));
   let before: string | undefined;

@@ -12,7 +12,7 @@ import { findPastRun, pastRuns } from './past-runs.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
-const MOST = 10_000;
+const MAX_PAGE_SIZE = 10_000;
 
 /** A page ends after this time even if it is not full, because the API server waits only a minute for a response. */
 const PAGE_MS = 15_000;
@@ -32,7 +32,7 @@ export class PastWorkflows implements ServedResource<PastWorkflow> {
     this.#history = history;
   }
 
-  async list({ namespace, labels, fields, limit = MOST, after }: Selection): Promise<Page<PastWorkflow>> {
+  async list({ namespace, labels, fields, limit = MAX_PAGE_SIZE, after }: Selection): Promise<Page<PastWorkflow>> {
     const asked = pastSelectionOf(labels, fields, Date.now());
     if (!asked.ok) throw new ApiFailure('BadRequest', asked.error);
     const { sinceMs, untilMs, workflow, isWanted } = asked.value;
@@ -45,7 +45,7 @@ export class PastWorkflows implements ServedResource<PastWorkflow> {
       if (run.endedAtMs < sinceMs) break;
       const object = showPastWorkflow(run.summary, run.place.namespace);
       if (isWanted(object)) items.push(object);
-      if (items.length >= Math.min(limit, MOST) || performance.now() > endsAtMs)
+      if (items.length >= Math.min(limit, MAX_PAGE_SIZE) || performance.now() > endsAtMs)
         return { items, warnings, next: textOf(run) };
     }
     return { items, warnings };

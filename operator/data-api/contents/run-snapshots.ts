@@ -19,7 +19,7 @@ export interface RunSnapshot extends ShownRun {
  * The memory budget of the cache, which is a fifth of what the data API may use. A step takes about 600 bytes, and more
  * with long arguments. The newest run is cached whatever its size.
  */
-const [MOST_BYTES, STEP_BYTES, SLOT_BYTES] = [100_000_000, 1_000, 16];
+const [MAX_BYTES, STEP_BYTES, SLOT_BYTES] = [100_000_000, 1_000, 16];
 
 /** How long a snapshot stays in the cache. */
 const IDLE_MS = 60_000;
@@ -41,7 +41,7 @@ export class RunSnapshots {
     let size = 0;
     for (const run of this.#runs.values()) size += sizeOf(run);
     for (const [key, run] of this.#runs) {
-      if (size <= MOST_BYTES || key === added) return;
+      if (size <= MAX_BYTES || key === added) return;
       size -= sizeOf(run);
       this.#runs.delete(key);
     }

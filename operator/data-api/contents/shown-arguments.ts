@@ -4,10 +4,10 @@ import type { Shown } from '#core/queue-contents/message-facts.ts';
 import { decompressedText } from '#io/compression/decompress.ts';
 
 /** For lists. Compressed arguments are not shown, because decompressing them would cost too much. */
-export const inList: Shown = { mostCharacters: 256 };
+export const inList: Shown = { maxCharacters: 256 };
 
 /** For a single object. */
 export const alone: Shown = {
-  mostCharacters: 16 * 1024,
+  maxCharacters: 16 * 1024,
   inflate: (type, body) => decompressedText(type, Buffer.from(body, 'base64')),
 };

@@ -16,15 +16,15 @@ import type { OpenRun } from './run-door.ts';
 
 /** How much of a task is shown. */
 interface Extent {
-  readonly mostCharacters: number;
+  readonly maxCharacters: number;
   /** Maximum number of bytes that are read of its stored result. */
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   /** Whether result and traceback are shown. */
   readonly isAlone: boolean;
 }
 
-const inList: Extent = { mostCharacters: 256, mostBytes: 2 * 1024, isAlone: false };
-const alone: Extent = { mostCharacters: 64 * 1024, mostBytes: 1024 * 1024, isAlone: true };
+const inList: Extent = { maxCharacters: 256, maxBytes: 2 * 1024, isAlone: false };
+const alone: Extent = { maxCharacters: 64 * 1024, maxBytes: 1024 * 1024, isAlone: true };
 
 export type WithStarts = (open: OpenRun, tasks: readonly WorkflowTask[]) => Promise<readonly WorkflowTask[]>;
 
@@ -95,7 +95,7 @@ function mayHaveFailed(slots: Uint8Array, at: number): boolean {
 async function itemsOfFailed(
   { run: { view }, place }: OpenRun,
   tasks: readonly TaskSlot[],
-  { mostCharacters }: Extent,
+  { maxCharacters }: Extent,
 ): Promise<ReadonlyMap<number, readonly ShownItem[]>> {
   const found = new Map<number, readonly ShownItem[]>();
   if (place === undefined) return found;
@@ -103,7 +103,7 @@ async function itemsOfFailed(
   for (const task of tasks) {
     const stands = view.evaluation.states[task.at];
     if (task.step.map !== -1 && (stands === 'Failed' || stands === 'Continued'))
-      found.set(task.at, await items.of(task, mostCharacters));
+      found.set(task.at, await items.of(task, maxCharacters));
   }
   return found;
 }
@@ -112,7 +112,7 @@ async function itemsOfFailed(
 async function readStored(
   { run, place }: OpenRun,
   tasks: readonly TaskSlot[],
-  { isAlone, mostBytes }: Extent,
+  { isAlone, maxBytes: mostBytes }: Extent,
 ): Promise<ReadonlyMap<number, StoredResult>> {
   const slots = new Map(
     tasks.flatMap((task) => {

@@ -21,7 +21,7 @@ import type { ObjectRef, Page, Selection, ServedResource } from './served-resour
  * The maximum number of results in a list, the bytes that are read of each, and the bytes that are read of a single
  * result.
  */
-const [MOST, LIST_BYTES, BYTES] = [500, 8 * 1024, 1024 * 1024];
+const [MAX_RESULTS, LIST_BYTES, BYTES] = [500, 8 * 1024, 1024 * 1024];
 const [LIST_CHARACTERS, CHARACTERS] = [256, 64 * 1024];
 
 interface ResultLocation extends ResultStoreLocation {
@@ -51,11 +51,11 @@ export class TaskResults implements ServedResource<TaskResult> {
     const warnings: string[] = [];
     const items: TaskResult[] = [];
     for (const location of await this.#locations(namespace, warnings)) {
-      const ids = await findKept(location, MOST).catch((error: unknown) => {
+      const ids = await findKept(location, MAX_RESULTS).catch((error: unknown) => {
         warnings.push(whyNotListed(location, error));
         return [];
       });
-      if (ids.length === MOST) warnings.push(`connection ${location.connection} has more results; name the id of a task`);
+      if (ids.length === MAX_RESULTS) warnings.push(`connection ${location.connection} has more results; name the id of a task`);
       items.push(...(await this.#show(await readKept(location, ids, LIST_BYTES), location, LIST_CHARACTERS)));
     }
     const isWanted = ({ metadata, state, workflow = '' }: TaskResult): boolean =>
@@ -89,7 +89,7 @@ export class TaskResults implements ServedResource<TaskResult> {
   async #show(
     all: readonly KeptResult[],
     { namespace }: ResultLocation,
-    mostCharacters: number,
+    maxCharacters: number,
   ): Promise<TaskResult[]> {
     const run48s = all.map(({ id }) => decodeTaskId(id)?.run48);
     const names = await this.#options.workflows.namesOfRuns(
@@ -97,7 +97,7 @@ export class TaskResults implements ServedResource<TaskResult> {
       run48s.filter((each) => each !== undefined),
     );
     return all.map((kept, at) =>
-      showTaskResult(kept, { namespace, workflow: names.get(run48s[at] ?? ''), mostCharacters }),
+      showTaskResult(kept, { namespace, workflow: names.get(run48s[at] ?? ''), maxCharacters }),
     );
   }
 }

@@ -18,13 +18,13 @@ import { TaskDetails, type WithStarts } from './task-details.ts';
 import { taskSelectionOf, encodeTaskCursor, type AfterTask, type TaskSelection } from './task-selection.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
-const MOST = 10_000;
+const MAX_PAGE_SIZE = 10_000;
 
 /** A page ends after this time even if it is not full, because the API server waits only a minute for a response. */
 const PAGE_MS = 15_000;
 
 /** The number of runs that are opened concurrently. */
-const AT_ONCE = 16;
+const OPEN_CONCURRENCY = 16;
 
 /** The cursor after the last task of a Workflow. */
 const behindAll: TaskCursor = { pass: 2, step: 0, member: 0 };
@@ -55,7 +55,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
   async list(selection: Selection): Promise<Page<WorkflowTask>> {
     const asked = taskSelectionOf(selection);
     const [items, warnings]: [WorkflowTask[], string[]] = [[], []];
-    const most = Math.min(selection.limit ?? MOST, MOST);
+    const pageSize = Math.min(selection.limit ?? MAX_PAGE_SIZE, MAX_PAGE_SIZE);
     const endsAtMs = performance.now() + PAGE_MS;
     const details = new TaskDetails(this.#options);
     for await (const { ref, run } of this.#openAll(
@@ -64,7 +64,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
       warnings,
     )) {
       const after = isSame(ref, asked.after) ? asked.after : undefined;
-      const { tasks, last } = findTasks(run.run, { ...asked, limit: most - items.length, after });
+      const { tasks, last } = findTasks(run.run, { ...asked, limit: pageSize - items.length, after });
       if (tasks.length > 0) items.push(...(await details.showAll(run, tasks)));
       const end = last ?? (performance.now() > endsAtMs ? behindAll : undefined);
       if (end === undefined) continue;
@@ -96,7 +96,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
         throw new ApiFailure(reason, `the list cannot be continued: ${why}`);
       warnings.push(why);
     };
-    for (const part of chunksOf(refs, AT_ONCE)) {
+    for (const part of chunksOf(refs, OPEN_CONCURRENCY)) {
       const opening = part.map(async (ref) => {
         return { ref, opened: await this.#options.runs.open(ref, isSame(ref, after) ? 'Same' : usual) };
       });

@@ -34,7 +34,7 @@ export interface Responding {
   readonly log: Log;
 }
 
-const MOST_BODY_BYTES = 64 * 1024;
+const MAX_BODY_BYTES = 64 * 1024;
 
 /** Handles one request, and responds even if the handler throws. */
 export async function respond(request: IncomingMessage, response: ServerResponse, options: Responding): Promise<void> {
@@ -69,8 +69,8 @@ function failureOf(error: unknown): ApiFailure {
 }
 
 async function bodyOf(request: IncomingMessage): Promise<string> {
-  const tooLong = (): Error => new ApiFailure('BadRequest', `the body has more than ${MOST_BODY_BYTES} bytes`);
-  return (await readBody(request, MOST_BODY_BYTES, tooLong)).toString();
+  const tooLong = (): Error => new ApiFailure('BadRequest', `the body has more than ${MAX_BODY_BYTES} bytes`);
+  return (await readBody(request, MAX_BODY_BYTES, tooLong)).toString();
 }
 
 /** Keeps only printable ASCII, because headers may contain nothing else. */

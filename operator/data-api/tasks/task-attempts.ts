@@ -25,7 +25,7 @@ const [usualPage, largestPage] = [500, 2_000];
  * Maximum number of scheduled messages that are read per queue. A schedule may hold millions, and users want to see
  * what comes next.
  */
-const mostScheduled = 2_000;
+const maxScheduled = 2_000;
 const selectors = ['task', 'taskId', 'state', 'queue', 'pod', 'pool', 'text', 'since', 'until'];
 
 interface ScheduleSearch {
@@ -104,10 +104,10 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
       if (spec.etaWaitsIn === 'Worker')
         warnings.push(`TaskQueue ${name} has etaWaitsIn: Worker, so its scheduled tasks are not known`);
       const count = await waiting.countScheduled();
-      if (count > mostScheduled)
-        warnings.push(`TaskQueue ${name}: only the next ${mostScheduled} of ${count} scheduled tasks were looked at`);
+      if (count > maxScheduled)
+        warnings.push(`TaskQueue ${name}: only the next ${maxScheduled} of ${count} scheduled tasks were looked at`);
       if (count === 0) return false;
-      const own = (await waiting.readScheduled(mostScheduled)).flatMap((each) => showScheduled(each, name, home) ?? []);
+      const own = (await waiting.readScheduled(maxScheduled)).flatMap((each) => showScheduled(each, name, home) ?? []);
       // Two TaskQueues may refer to the same queue in the broker.
       const distinct = new Map([...items, ...own.filter(isWanted)].map((each) => [each.metadata.uid, each]));
       items = inOrder([...distinct.values()])

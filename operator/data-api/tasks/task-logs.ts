@@ -18,7 +18,7 @@ import { askedIn, foundOrUnavailable } from './record-door.ts';
 import { visitResults, type Visited } from './visit-results.ts';
 
 /** Maximum number of logs per response, which keeps it within a few megabytes. */
-const mostLogs = 200;
+const maxLogs = 200;
 
 const rangesBy: Readonly<Record<string, (value: string) => readonly IdRange[]>> = {
   taskId: (id) => [[id, id]],
@@ -46,17 +46,17 @@ export class TaskLogs implements ServedResource<TaskLog> {
 
   async list(selection: Selection): Promise<Page<TaskLog>> {
     const ranges = rangesIn(askedIn(selection, Object.keys(rangesBy), Date.now()));
-    const most = Math.min(selection.limit ?? mostLogs, mostLogs);
-    const { items, warnings, unreachable } = await this.#read(selection.namespace, ranges, most + 1);
+    const pageSize = Math.min(selection.limit ?? maxLogs, maxLogs);
+    const { items, warnings, unreachable } = await this.#read(selection.namespace, ranges, pageSize + 1);
     if (items.length === 0 && ranges !== undefined && unreachable !== undefined)
       throw new ApiFailure('ServiceUnavailable', unreachable);
-    if (items.length > most) warnings.push(`only ${most} of the kept logs are shown; select by taskId`);
-    return { items: items.slice(0, most), warnings };
+    if (items.length > pageSize) warnings.push(`only ${pageSize} of the kept logs are shown; select by taskId`);
+    return { items: items.slice(0, pageSize), warnings };
   }
 
   async get({ namespace, name }: ObjectRef): Promise<TaskLog | undefined> {
     const ranges = [name, name.replace(/\.\d+\.\d+$/, '')].map((id) => [id, id] as const);
-    const found = await this.#read(namespace, ranges, mostLogs);
+    const found = await this.#read(namespace, ranges, maxLogs);
     const log = found.items.find(({ metadata, taskId }) => metadata.name === name || taskId === name);
     return foundOrUnavailable(log, found);
   }
@@ -65,14 +65,14 @@ export class TaskLogs implements ServedResource<TaskLog> {
   async #read(
     namespace: string | undefined,
     ranges: readonly IdRange[] | undefined,
-    most: number,
+    pageSize: number,
   ): Promise<Visited & { readonly items: readonly TaskLog[] }> {
     let items: readonly TaskLog[] = [];
     const visited = await visitResults(this.#gateway, namespace, async (connection, home) => {
-      const logs = await new KeptLogs(connection.results, connection.settings.resultKeyPrefix, home).read(ranges, most);
+      const logs = await new KeptLogs(connection.results, connection.settings.resultKeyPrefix, home).read(ranges, pageSize);
       const sinceMs = Math.max(Date.now() - logLimits.ageMs, logs.length === 0 ? 0 : await this.#createdAtMs(home));
       const own = logs.filter(({ savedAtMs }) => savedAtMs >= sinceMs).map((log) => showTaskLog(log, home));
-      items = [...items, ...own].sort((one, other) => other.startTime.localeCompare(one.startTime)).slice(0, most);
+      items = [...items, ...own].sort((one, other) => other.startTime.localeCompare(one.startTime)).slice(0, pageSize);
       return undefined;
     });
     return { ...visited, items };
@@ -96,7 +96,7 @@ function rangesIn(asked: TaskSelection): readonly IdRange[] | undefined {
   const [key, ...others] = asked.keys;
   if (key === undefined) return undefined;
   const [rangesOf, values] = [rangesBy[key], asked.valuesOf(key)];
-  if (rangesOf !== undefined && values !== undefined && values.length <= mostLogs && others.length === 0)
+  if (rangesOf !== undefined && values !== undefined && values.length <= maxLogs && others.length === 0)
     return values.flatMap(rangesOf);
-  throw new ApiFailure('BadRequest', `select logs by one of taskId=, step= and run=, with up to ${mostLogs} values`);
+  throw new ApiFailure('BadRequest', `select logs by one of taskId=, step= and run=, with up to ${maxLogs} values`);
 }

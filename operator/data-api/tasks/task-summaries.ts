@@ -21,7 +21,7 @@ import type { Visited } from './visit-results.ts';
 
 const usualMs = 3_600_000;
 /** The number of time buckets that are read concurrently. */
-const stepsAtOnce = 24;
+const readConcurrency = 24;
 
 interface Asked {
   readonly namespace: string | undefined;
@@ -106,8 +106,8 @@ async function gather(
   }
   for (const { running } of (await kept.read('workers')).values())
     for (const { task } of running) if (isWanted(task, namespace)) factsOf(task).running += 1;
-  for (let at = 0; at < steps.length; at += stepsAtOnce) {
-    const adding = steps.slice(at, at + stepsAtOnce).map(async (step) => {
+  for (let at = 0; at < steps.length; at += readConcurrency) {
+    const adding = steps.slice(at, at + readConcurrency).map(async (step) => {
       for (const [task, tally] of await kept.tallies(step, names)) {
         // A list needs only the sum.
         const [{ steps: sums }, startMs] = [factsOf(task), withSeries ? step.startMs : 0];

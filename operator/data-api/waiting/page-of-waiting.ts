@@ -11,14 +11,14 @@ import type { OpenQueue, QueueGateway } from '../contents/queue-door.ts';
 import type { Page, Selection } from '../contents/served-resource.ts';
 import { inList } from '../contents/shown-arguments.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import { gapsOf, MOST_OF_QUEUE, stayedText } from './search-gaps.ts';
+import { gapsOf, MAX_LISTED_PER_QUEUE, stayedText } from './search-gaps.ts';
 import { tokenIn, tokenText, type SearchToken } from './search-token.ts';
 import { strayQueues, type StrayQueue } from './stray-queues.ts';
 
 /** Stores the outcomes of messages that were dropped from a queue. */
 export type EndDrop = (drop: Drop, queue: OpenQueue, taskQueue: TaskQueue) => Promise<void>;
 
-const MOST_OF_PAGE = 5_000;
+const MAX_PAGE_SIZE = 5_000;
 const MAX_STRAY_WARNINGS = 5;
 /**
  * A page ends after this time, even if it is empty. That lets clients show progress, and ends a search when they give
@@ -155,11 +155,11 @@ class WaitingPage {
 
   /** Resolves to the number of the queue's tasks that were shown so far, or to undefined if it has no more to show. */
   async #collect({ show, end }: Source, search: WaitingSearch, before: number): Promise<number | undefined> {
-    const { choice, limit = MOST_OF_PAGE } = this.#order;
-    const [mostOfQueue, mostOfPage] = [choice.isSearch ? Infinity : MOST_OF_QUEUE, Math.min(limit, MOST_OF_PAGE)];
-    for (let shown = before; shown < mostOfQueue;) {
-      if (this.#items.length >= mostOfPage) return shown;
-      const step = await search.next(Math.min(mostOfPage - this.#items.length, mostOfQueue - shown));
+    const { choice, limit = MAX_PAGE_SIZE } = this.#order;
+    const [maxPerQueue, maxPerPage] = [choice.isSearch ? Infinity : MAX_LISTED_PER_QUEUE, Math.min(limit, MAX_PAGE_SIZE)];
+    for (let shown = before; shown < maxPerQueue;) {
+      if (this.#items.length >= maxPerPage) return shown;
+      const step = await search.next(Math.min(maxPerPage - this.#items.length, maxPerQueue - shown));
       if (step === undefined) break;
       if (step.drop !== undefined) await end?.(step.drop);
       this.#items.push(...step.found.map(show));

@@ -10,7 +10,7 @@ import type { OpenQueue } from '../contents/queue-door.ts';
  * Maximum number of tasks that are listed per queue. A queue may hold millions, and without a name or id to search for,
  * users want to see what comes next.
  */
-export const MOST_OF_QUEUE = 500;
+export const MAX_LISTED_PER_QUEUE = 500;
 
 export interface Searched {
   readonly queue: OpenQueue;
@@ -24,9 +24,9 @@ export async function gapsOf(searched: Searched, choice: WaitingChoice): Promise
   const [waiting, scheduled] = await Promise.all([contents.waiting.count(), contents.waiting.countScheduled()]);
   const hidden = await hiddenIn(searched.queue, waiting);
   if (choice.isSearch) return [...(waiting === 0 ? [] : hidden), ...unseenIn(searched, choice, scheduled)];
-  if (hidden.length > 0 || waiting + scheduled <= MOST_OF_QUEUE) return hidden;
+  if (hidden.length > 0 || waiting + scheduled <= MAX_LISTED_PER_QUEUE) return hidden;
   const way = '-l task=NAME and --field-selector taskId=ID search all of them';
-  return [`TaskQueue ${name}: these are the first ${MOST_OF_QUEUE} of ${waiting + scheduled}; ${way}`];
+  return [`TaskQueue ${name}: these are the first ${MAX_LISTED_PER_QUEUE} of ${waiting + scheduled}; ${way}`];
 }
 
 /**

@@ -46,7 +46,7 @@ export interface CallKeys {
 }
 
 /** Maximum number of calls that may wait for stored results at a time. */
-const mostFetched = 200;
+const maxPendingFetches = 200;
 
 /** Approximate maximum number of keys that one pass computes or looks up. */
 export const maxKeysPerPass = 2_000;
@@ -68,7 +68,7 @@ export function keysOf(view: RunView, tasks: readonly CachedTask[], bounds?: Cac
   const [calls, needs]: [KeyedCall[], LeftTexts[]] = [[], []];
   let [length, count] = [0, 0];
   for (const task of tasks) {
-    if (needs.length >= mostFetched) break;
+    if (needs.length >= maxPendingFetches) break;
     if (length > limits.publishedBytesPerCall || count >= maxKeysPerPass) return { calls, needs, hasMore: true };
     try {
       const { keys, characters } = keysOfTask(view, task, bounds);

@@ -82,18 +82,18 @@ async function resultOf(
  */
 async function listOf(
   count: number,
-  mostBytes: number,
+  maxBytes: number,
   answers: ReturnType<typeof usableEntries>,
 ): Promise<Found | undefined> {
   const entries: CacheEntry[] = [];
   for (let [left, length] = [count, 0]; left > 0; left -= 1) {
     const entry = (await answers.next()).value;
     length += entry?.folder === '' ? entry.result.length : 0;
-    if (entry !== undefined && length <= mostBytes) entries.push(entry);
+    if (entry !== undefined && length <= maxBytes) entries.push(entry);
   }
   if (entries.length < count) return undefined;
   const result = joinedItems(entries.map((each) => each.result));
-  return isLongerThan(result, mostBytes) ? undefined : { result, entries };
+  return isLongerThan(result, maxBytes) ? undefined : { result, entries };
 }
 
 function hitOf({ at, step, member, policy }: CachedTask, { result, entries }: Found, { images }: Wants): Hit {

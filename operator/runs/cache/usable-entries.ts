@@ -32,17 +32,17 @@ export interface Wants {
 }
 
 /** How many large values are checked for existence concurrently. */
-const valuesAtOnce = 32;
+const valueCheckConcurrency = 32;
 
 export function wantsOf(run: CachingRun, { at, step, member, policy }: CachedTask, { cache }: CachePorts): Wants {
   const { view } = run;
   const route = run.routeOf(at);
   const images = cache.images?.wanted(route?.taskQueue) ?? [];
-  const mostBytes = resultLimitOf(view.plan, step.index, view.payloadLimits);
+  const maxBytes = resultLimitOf(view.plan, step.index, view.payloadLimits);
   const storedAbove = Math.min(valuesAboveOf(view, step, route) ?? Infinity, alsoStoredAbove(view, step, member));
   const fits = ({ result, folder, largeBytes, origin }: CacheEntry): boolean => {
     if (policy.sameImage === true && !isOfImages(origin, images)) return false;
-    return folder === '' ? !isLongerThan(result, mostBytes) : largeBytes > storedAbove;
+    return folder === '' ? !isLongerThan(result, maxBytes) : largeBytes > storedAbove;
   };
   return { maxAgeMs: policy.ttlMs, images, fits };
 }
@@ -95,7 +95,7 @@ async function goneFolders(
   const folders = new Map(large.map(({ result, folder }) => [keptReferences(result)[0]?.url ?? '', folder]));
   const urls = [...folders.keys()].filter((url) => !checked.has(url));
   const check = async (url: string) => checked.set(url, await hasValue(url));
-  for (const part of chunksOf(urls, valuesAtOnce)) {
+  for (const part of chunksOf(urls, valueCheckConcurrency)) {
     const answers = await Promise.allSettled(part.map(check));
     if (answers.some(({ status }) => status === 'rejected')) break;
   }

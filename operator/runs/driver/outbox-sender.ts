@@ -10,9 +10,9 @@ import type { RunPorts } from '../ports/run-ports.ts';
 import { runErrorOf, type RunError } from '../ports/run-error.ts';
 
 const shortestRetryMs = 100;
-const longestRetryMs = 5_000;
+const maxRetryDelayMs = 5_000;
 /** Maximum number of messages in one call. If a call fails, it is unknown which of them were sent. */
-const mostAtOnce = 500;
+const publishBatchSize = 500;
 
 type Ports = Pick<RunPorts, 'broker' | 'store' | 'clock' | 'log'>;
 
@@ -122,9 +122,9 @@ export class OutboxSender {
 
   async #sendAll(): Promise<'Done' | 'Passed'> {
     const due = this.#messagesFor('Send');
-    for (let first = 0; first < due.length && !this.#isClosed; first += mostAtOnce) {
+    for (let first = 0; first < due.length && !this.#isClosed; first += publishBatchSize) {
       // Some messages may have been withheld in the meantime.
-      const part = due.slice(first, first + mostAtOnce).filter((message) => this.#deliveryOf(message) === 'Send');
+      const part = due.slice(first, first + publishBatchSize).filter((message) => this.#deliveryOf(message) === 'Send');
       if (part.length > 0 && (await this.#callFor(part)) === 'Passed') return 'Passed';
     }
     if (this.#isClosed) return 'Done';
@@ -233,7 +233,7 @@ export class OutboxSender {
       this.#cancelBackoff = undefined;
       this.send({ wasWritten: false });
     });
-    this.#retryMs = Math.min(longestRetryMs, this.#retryMs * 2);
+    this.#retryMs = Math.min(maxRetryDelayMs, this.#retryMs * 2);
     this.#setError({ reason, message: reason === 'OperatorError' ? message : `${why}: ${errorText(error)}` });
   }
 

@@ -19,7 +19,7 @@ import { PassPacer, type NarrowRunActivity } from './turn-pace.ts';
 import { lossesTogether, noLosses, writeBack, type Losses } from '../recovery/write-back.ts';
 
 const shortestRetryMs = 100;
-const longestRetryMs = 5_000;
+const maxRetryDelayMs = 5_000;
 
 /** Why this operator no longer drives a run, as the reason and message of a condition. */
 export interface Stopped {
@@ -284,6 +284,6 @@ export class RunDriver {
     const fields = { workflow: this.run.key.uid, retryMs: this.#retryMs, ...why };
     ports.log.warn(fields, isDefect ? 'a turn of the run failed; trying again' : 'the run waits for its store');
     ports.clock.after(this.#retryMs, () => this.schedule());
-    this.#retryMs = Math.min(longestRetryMs, this.#retryMs * 2);
+    this.#retryMs = Math.min(maxRetryDelayMs, this.#retryMs * 2);
   }
 }

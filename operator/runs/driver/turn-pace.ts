@@ -11,7 +11,7 @@ const maxShortPassPauseMs = 10;
  * Maximum time without a pause. Status and timers are handled only in pauses, and a run whose results arrive faster
  * than it records them would otherwise have none.
  */
-const longestWorkMs = 1_000;
+const maxBusyMs = 1_000;
 /** How long after its last pass a narrow run counts as active. */
 const narrowForMs = 250;
 
@@ -65,6 +65,6 @@ export class PassPacer {
     this.#isWide = pauseMs > 0;
     if (!this.#isWide) this.#narrow.lastMs = nowMs;
     this.#notBeforeMs = nowMs + (this.size === shortPass ? Math.min(pauseMs, maxShortPassPauseMs) : pauseMs);
-    return this.#isWide || nowMs - this.#begunAtMs >= longestWorkMs;
+    return this.#isWide || nowMs - this.#begunAtMs >= maxBusyMs;
   }
 }

@@ -10,7 +10,7 @@ import { firstIdOf, type ClientIdRegistry, type HoldingRun } from './given-ids.t
 import type { Revoke } from './revoked-ids.ts';
 
 /** AMQP carries a message's id in `correlation_id`, a short string of at most this length. */
-const mostAmqpBytes = 255;
+const maxAmqpIdBytes = 255;
 
 export interface ClientIdPorts extends Pick<RunPorts, 'revoked'> {
   readonly clientIds: ClientIdRegistry;
@@ -31,7 +31,7 @@ export class RunClientIds {
     const { view, identity } = this.#run;
     const id = clientIdOf(view.plan, { step: step.index, member });
     if (id === undefined || identity.round > 0 || readSlot(view.state.slots, at).attempt > 0) return undefined;
-    if (route.sentBy === 'Outbox' && utf8Length(id) > mostAmqpBytes) return undefined;
+    if (route.sentBy === 'Outbox' && utf8Length(id) > maxAmqpIdBytes) return undefined;
     return this.#ports.clientIds.take(id, this.#run, { step: step.index, member, slot: at }) ? id : undefined;
   }
 

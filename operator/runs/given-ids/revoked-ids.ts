@@ -6,7 +6,7 @@ import { engineFailure } from '#core/workflow/state/failure.ts';
 export const revokedFailure = engineFailure('Cancelled', 'a Celery client revoked its id');
 
 /** The same limit as in Celery's workers. */
-const mostRemembered = 50_000;
+const maxRevokes = 50_000;
 
 /**
  * A canvas that begins later than this after a revoke may use the id again. Celery's workers remember a revoke for the
@@ -45,7 +45,7 @@ export class RevokedIds {
     const entry = { ...revoke, isOfEngine: revoke.atMs > 0 && ids.some((id) => decodeTaskId(id) !== undefined) };
     for (const id of ids) if (revoke.atMs > 0 || !this.#revokes.has(id)) this.#revokes.set(id, entry);
     for (const id of this.#revokes.keys()) {
-      if (this.#revokes.size <= mostRemembered) break;
+      if (this.#revokes.size <= maxRevokes) break;
       this.#revokes.delete(id);
     }
     for (const listener of this.#listeners) listener(ids);

@@ -16,7 +16,7 @@ export interface Holder {
    * Evicts texts that the store has, until at most `maxLength` characters are in memory. More remains if the run cannot
    * do without it.
    */
-  leave(most: number): void;
+  leave(maxLength: number): void;
 }
 
 interface Holders {
@@ -39,26 +39,26 @@ const grown = 1.05;
 /** A limit that is raised temporarily when the texts above it could not be evicted. */
 class Ceiling {
   readonly #bound: number;
-  #most: number;
+  #effectiveLimit: number;
 
   constructor(bound: number) {
     this.#bound = bound;
-    this.#most = bound;
+    this.#effectiveLimit = bound;
   }
 
   isPassed(length: number): boolean {
     if (length <= this.#bound) this.reset();
-    return length > this.#most;
+    return length > this.#effectiveLimit;
   }
 
   /** Restores the configured limit. */
   reset(): void {
-    this.#most = this.#bound;
+    this.#effectiveLimit = this.#bound;
   }
 
   /** Records that `length` characters remain after everything evictable was evicted. */
   tried(length: number): void {
-    this.#most = Math.max(this.#bound, length * grown);
+    this.#effectiveLimit = Math.max(this.#bound, length * grown);
   }
 }
 
@@ -137,10 +137,10 @@ export class RetainedBudget {
  * Makes the largest holders evict up to half of their texts each, until the namespace holds at most `maxLength`
  * characters.
  */
-function lighten(holders: Holders, most: number): void {
+function lighten(holders: Holders, maxLength: number): void {
   for (const holder of [...holders.all.keys()].sort((one, other) => other.length - one.length)) {
-    if (holders.length <= most) return;
+    if (holders.length <= maxLength) return;
     const others = holders.length - holder.length;
-    holder.leave(Math.max(holder.length / 2, most - others));
+    holder.leave(Math.max(holder.length / 2, maxLength - others));
   }
 }

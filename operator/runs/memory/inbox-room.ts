@@ -4,16 +4,16 @@ import { limits } from '#core/base/limits.ts';
 
 /** The budget of all engines together. Each engine whose inboxes are not empty gets an equal part. */
 export class SharedInbox {
-  readonly #most: number;
+  readonly #maxLength: number;
   #activeEngines = 0;
 
   /** `maxLength` is in characters. Default: unlimited. */
-  constructor(most = Infinity) {
-    this.#most = most;
+  constructor(maxLength = Infinity) {
+    this.#maxLength = maxLength;
   }
 
   get limitPerEngine(): number {
-    return this.#most / Math.max(1, this.#activeEngines);
+    return this.#maxLength / Math.max(1, this.#activeEngines);
   }
 
   /** Records that an engine has started or stopped using the budget. */
@@ -24,13 +24,13 @@ export class SharedInbox {
 
 /** The budget of all inboxes of one engine, in characters. */
 export class InboxBudget {
-  readonly #most: number;
+  readonly #maxLength: number;
   readonly #shared: SharedInbox;
   #taken = 0;
   #waiting: (() => void)[] = [];
 
-  constructor(most: number = limits.seenBytes, shared = new SharedInbox()) {
-    this.#most = most;
+  constructor(maxLength: number = limits.seenBytes, shared = new SharedInbox()) {
+    this.#maxLength = maxLength;
     this.#shared = shared;
   }
 
@@ -46,7 +46,7 @@ export class InboxBudget {
   }
 
   get #bound(): number {
-    return Math.min(this.#most, this.#shared.limitPerEngine);
+    return Math.min(this.#maxLength, this.#shared.limitPerEngine);
   }
 
   take(length: number): void {

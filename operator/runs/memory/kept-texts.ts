@@ -116,13 +116,13 @@ export class KeptTexts implements Holder, Kept {
   }
 
   /** Evicts long texts first, then short ones; within each class, oldest first. */
-  leave(most: number): void {
+  leave(maxLength: number): void {
     if (this.#isInUse) return;
     const before = this.#length;
-    for (const least of [longLength, 1]) {
+    for (const minLength of [longLength, 1]) {
       for (const [at, text] of this.#texts) {
-        if (this.#length <= most) break;
-        if (lengthOf(text) >= least) this.#leave(at);
+        if (this.#length <= maxLength) break;
+        if (lengthOf(text) >= minLength) this.#leave(at);
       }
     }
     if (this.#length !== before) this.#options.room.change(this, this.#length - before);

@@ -10,7 +10,7 @@ import { slotCount } from '#core/workflow/state/layout.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 
 /** Shorter results are not worth evicting. */
-const leastLength = 16 * 1024;
+const minLength = 16 * 1024;
 
 /**
  * Selects the records whose lists will probably be passed by reference, so that the operator never reads their texts
@@ -18,7 +18,7 @@ const leastLength = 16 * 1024;
  */
 export function partsOfLongLists(plan: Plan, state: RunState, records: readonly Recorded[]): readonly Recorded[] {
   if (state.hasValueStore !== true) return [];
-  const least = Math.max(leastLength, (state.listCharacters ?? limits.listBytes) / slotCount(plan, state.maps));
+  const threshold = Math.max(minLength, (state.listCharacters ?? limits.listBytes) / slotCount(plan, state.maps));
   const isJoined = (at: number): boolean => joinsOf(plan).get(stepMemberOfSlot(state.maps, at).step)?.isWhole === true;
-  return records.filter(({ at, keep = '' }) => (keep.length > least || hasReference(keep)) && isJoined(at));
+  return records.filter(({ at, keep = '' }) => (keep.length > threshold || hasReference(keep)) && isJoined(at));
 }

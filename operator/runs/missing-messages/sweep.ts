@@ -164,10 +164,10 @@ export class Sweep {
 
   /** A result that is larger than a run may retain is not fetched. The run only gets its length. */
   #isTooLarge({ driver, step, member, attempt, id }: Outstanding, { bytes, head, tail }: ResultGlance): boolean {
-    const most = resultLimitOf(driver.run.plan, step, this.#ports.payloadLimits);
-    if (bytes <= most) return false;
-    const resultBytes = resultBytesOf(bytes, head, tail ?? '') ?? (this.mayFetch(bytes, most) ? undefined : bytes);
-    if (resultBytes === undefined || resultBytes <= most) return false;
+    const maxBytes = resultLimitOf(driver.run.plan, step, this.#ports.payloadLimits);
+    if (bytes <= maxBytes) return false;
+    const resultBytes = resultBytesOf(bytes, head, tail ?? '') ?? (this.mayFetch(bytes, maxBytes) ? undefined : bytes);
+    if (resultBytes === undefined || resultBytes <= maxBytes) return false;
     // Another round may have begun in the meantime. This attempt is not part of it.
     if (taskIdOf(driver.run.identity, { step, member, attempt }) !== id) return true;
     driver.observe({ step, member, attempt, seen: 'TooLarge', bytes: resultBytes });

@@ -71,7 +71,7 @@ export interface RunPorts {
    * The interval between sweeps, which find results whose notification was lost. Default: 5,000. A store that loses no
    * notifications can use a longer one.
    */
-  readonly sweepEveryMs?: number;
+  readonly sweepIntervalMs?: number;
   /**
    * Approximate limit on the characters of results that this engine's runs have received and not processed yet.
    * Default: `limits.seenBytes`.

@@ -6,7 +6,7 @@ import type { Clock } from './run-ports.ts';
 /** An estimate with more uncertainty than this is worth another query. */
 const EXACT_ENOUGH_MS = 20;
 /** Limits the initial queries, because a distant server never responds faster. */
-const MOST_FIRST_ANSWERS = 3;
+const MAX_INITIAL_SAMPLES = 3;
 
 /** Tracks a lower and an upper bound on the offset between the server's clock and the local one. */
 export class StoreClock {
@@ -29,7 +29,7 @@ export class StoreClock {
   async measure(): Promise<void> {
     let doubtMs: number;
     do doubtMs = await this.#ask();
-    while (doubtMs > EXACT_ENOUGH_MS && this.#answers < MOST_FIRST_ANSWERS);
+    while (doubtMs > EXACT_ENOUGH_MS && this.#answers < MAX_INITIAL_SAMPLES);
   }
 
   /**
@@ -41,10 +41,10 @@ export class StoreClock {
     const askedAtMs = this.#clock.nowMs();
     const serverMs = await this.#store.nowMs();
     const answeredAtMs = this.#clock.nowMs();
-    const [leastMs, mostMs] = [serverMs - answeredAtMs, serverMs - askedAtMs];
-    const within = (ms: number): number => Math.min(Math.max(ms, leastMs), mostMs);
-    const [knownLeastMs, knownMostMs] = this.#ahead ?? [leastMs, mostMs];
-    this.#ahead = [within(knownLeastMs), within(knownMostMs)];
+    const [minMs, maxMs] = [serverMs - answeredAtMs, serverMs - askedAtMs];
+    const within = (ms: number): number => Math.min(Math.max(ms, minMs), maxMs);
+    const [knownMinMs, knownMaxMs] = this.#ahead ?? [minMs, maxMs];
+    this.#ahead = [within(knownMinMs), within(knownMaxMs)];
     this.#answers += 1;
     return this.#ahead[1] - this.#ahead[0];
   }

@@ -14,7 +14,7 @@ export type FoundRun = Extract<BeginAnswer, { ok: true }>;
  * Maximum number of times that one call takes a shard. Two operators that both believe they lead must not take it from
  * each other forever.
  */
-export const mostTakings = 3;
+export const maxShardTakeovers = 3;
 
 /**
  * Returns undefined when the run must exist and does not. If another operator took the shard, this one retakes it while
@@ -25,7 +25,7 @@ export async function foundRun(
   { store, shards, isLeading }: Pick<RunPorts, 'store' | 'isLeading'> & { readonly shards: Shards },
 ): Promise<FoundRun | undefined> {
   const shard = shardOf(run48Of(order.uid));
-  for (let attempt = 0; attempt < mostTakings; attempt += 1) {
+  for (let attempt = 0; attempt < maxShardTakeovers; attempt += 1) {
     const answer = await store.begin({ ...order, planVersion, fence: shards.fence(shard) });
     if (answer.ok) return answer;
     if (answer.refusal === 'HeadMissing') return undefined;

@@ -4,7 +4,7 @@ import { shardOf } from '#core/base/task-id.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { RecoveredRun } from '#core/workflow/recovery/recover.ts';
 import { RunStoreUnavailable, type RunKey } from '#io/runs/run-store.ts';
-import { mostTakings } from './found-run.ts';
+import { maxShardTakeovers } from './found-run.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { Shards } from '../ports/shards.ts';
 
@@ -47,7 +47,7 @@ export async function writeBack(
   { store, shards, log, isLeading }: Pick<RunPorts, 'store' | 'log' | 'isLeading'> & { readonly shards: Shards },
 ): Promise<WrittenBack | 'AnotherLeads'> {
   const shard = shardOf(run.run48);
-  for (let attempt = 0; attempt < mostTakings; attempt += 1) {
+  for (let attempt = 0; attempt < maxShardTakeovers; attempt += 1) {
     const answer = await store.restore(run, { ...stored, fence: shards.fence(shard) });
     if (answer.ok && isAsked) return { stored, losses: noLosses };
     if (answer.ok) {

@@ -46,10 +46,10 @@ export class Inbox {
    * Takes the oldest observations: at most `maxCount`, and no more than fit into one call by the size of their results,
    * but at least one. They count against the budget until `settle`.
    */
-  take(most: number): readonly Observation[] {
+  take(maxCount: number): readonly Observation[] {
     let count = 0;
     let length = 0;
-    while (count < Math.min(most, this.#seen.length) && length < limits.recordedBytesPerCall) {
+    while (count < Math.min(maxCount, this.#seen.length) && length < limits.recordedBytesPerCall) {
       const seen = this.#seen[count];
       if (seen !== undefined) length += lengthOf(seen);
       count += 1;

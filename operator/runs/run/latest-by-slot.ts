@@ -2,7 +2,7 @@
 // the most recent members of maps, so that a wide run does not fill the memory.
 
 /** Maximum number of map members that are remembered. A map may have 100,000. */
-const mostMembers = 100;
+const maxMembers = 100;
 
 /** The latest value by slot. */
 export class LatestBySlot<T> {
@@ -26,7 +26,7 @@ export class LatestBySlot<T> {
     this.#members.delete(slot);
     this.#members.add(slot);
     const [oldest] = this.#members;
-    if (this.#members.size <= mostMembers || oldest === undefined) return;
+    if (this.#members.size <= maxMembers || oldest === undefined) return;
     this.#members.delete(oldest);
     this.#values.delete(oldest);
   }

@@ -115,7 +115,7 @@ export function publicationsOf(
     }
     made.unpublished.add(attempt);
     if (typeof built === 'object') addUnpublished(made, attempt, built);
-    isFull ||= built === 'Full' || made.fetch.size >= mostFetched;
+    isFull ||= built === 'Full' || made.fetch.size >= maxPendingFetches;
   }
   return made;
 }
@@ -147,7 +147,7 @@ function mayLeave(outbox: PublishingRun['outbox'], { route }: DueAttempt): boole
 }
 
 /** Maximum number of attempts that may wait for texts at a time. The others are considered once these are published. */
-const mostFetched = 200;
+const maxPendingFetches = 200;
 
 /** Characters of a call's arguments. This is nearly their size in bytes, because most texts are ASCII. */
 function lengthOfCall(due: DueCall): number {
@@ -221,8 +221,8 @@ const childrenBytes = { Store: 1024 * 1024, Outbox: 32 * 1024 } as const;
 function formFor(view: RunView, { step, member, route }: DueAttempt): MessageForm {
   const { queue, carriesErrbacks } = route;
   const valuesAbove = valuesAboveOf(view, step, route);
-  const mostChildrenBytes = childrenBytes[route.sentBy];
-  return { queue, carriesErrbacks, mostChildrenBytes, ...defined({ valuesAbove, join: joinFor(view, step, member) }) };
+  const maxChildrenBytes = childrenBytes[route.sentBy];
+  return { queue, carriesErrbacks, maxChildrenBytes, ...defined({ valuesAbove, join: joinFor(view, step, member) }) };
 }
 
 function attempted(

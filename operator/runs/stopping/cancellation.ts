@@ -83,7 +83,7 @@ export class Cancellation {
     const inGrace = running.filter((each) => leftMs(each) > 0);
     if (inGrace.length === 0) return undefined;
     await this.#ask(inGrace);
-    return inGrace.reduce((least, each) => Math.min(least, leftMs(each)), askAgainMs);
+    return inGrace.reduce((minMs, each) => Math.min(minMs, leftMs(each)), askAgainMs);
   }
 
   /**

@@ -14,7 +14,7 @@ import { msUntilDeadline } from '../run/asked-change.ts';
  * Maximum duration of one timer. The local clock and that of Redis may drift apart, so the time must be rechecked
  * periodically.
  */
-const longestMs = 24 * 3_600_000;
+const maxTimerMs = 24 * 3_600_000;
 
 export interface AlarmPorts extends Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results'> {
   /** The clock of the run's Redis. */
@@ -56,7 +56,7 @@ export class RunAlarm {
     ].filter((wait) => wait !== undefined);
     this.#takeBack();
     if (waits.length === 0 || this.#isClosed) return;
-    const waitMs = Math.min(longestMs, ...waits);
+    const waitMs = Math.min(maxTimerMs, ...waits);
     this.#takeBack = this.#ports.clock.after(waitMs, () => this.#driver.schedule());
   }
 

@@ -7,7 +7,7 @@ import type { Part } from './bid.ts';
 const YOUNG_MS = 1_000;
 
 /** A single worker slot cannot be divided. There, one ordinary task runs after this many consecutive expedited ones. */
-const MOST_IN_A_ROW = 3;
+const MAX_CONSECUTIVE = 3;
 
 interface Ahead {
   readonly part: Part;
@@ -27,7 +27,7 @@ export class AheadMessages {
    * means that the run has no other task in flight, as in a chain.
    */
   allowanceFor(isSingle: boolean, slots: number | undefined, nowMs: number): number {
-    if (slots === 1 && this.#inARow >= MOST_IN_A_ROW) return 0;
+    if (slots === 1 && this.#inARow >= MAX_CONSECUTIVE) return 0;
     const young = this.#messages.filter(({ atMs }) => nowMs - atMs < YOUNG_MS).length;
     const free = slotsForAhead(slots, isSingle) - this.#messages.length;
     return Math.max(0, Math.min(free, allowedAhead(slots) - young));

@@ -63,7 +63,7 @@ export class InFlight {
   }
 
   /** Acquires permits, and returns the due attempts that may be published now, at most `maxCount`. */
-  granted({ counts, attempts }: DueAttempts, most: number): readonly DueAttempt[] {
+  granted({ counts, attempts }: DueAttempts, maxCount: number): readonly DueAttempt[] {
     const permits = this.#kept;
     this.#kept = new Map();
     this.#backpressure.request(this.#uid, withoutPlaced(counts, permits));
@@ -71,11 +71,11 @@ export class InFlight {
     const grants = new Map<string, Grant>();
     let grant: Grant | undefined;
     for (const attempt of attempts) {
-      if (granted.length >= most) break;
+      if (granted.length >= maxCount) break;
       if (grant === undefined || !isFor(grant, attempt)) {
         const key = keyOf(attempt);
         const kept = permits.get(key) ?? 0;
-        grant = grants.get(key) ?? this.#grant(attempt, { attempts, kept, most: most - granted.length });
+        grant = grants.get(key) ?? this.#grant(attempt, { attempts, kept, most: maxCount - granted.length });
         grants.set(key, grant);
       }
       if (grant.left === 0) continue;

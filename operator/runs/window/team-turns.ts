@@ -5,7 +5,7 @@ import { heldBy, type Bid, type Part, type Team } from './bid.ts';
 import { RoundRobin } from './turn-ring.ts';
 
 /** Maximum number of teams, and of runs per team, that are compared at a time. The others are served later. */
-const MOST_COMPARED = 64;
+const MAX_COMPARED = 64;
 
 /** The runs that wait for permits, in round-robin order by team. */
 export class FairScheduler {
@@ -40,8 +40,8 @@ export class FairScheduler {
    */
   distribute(permits: number, mayHave = (_part: Part): boolean => true): readonly (readonly [bid: Bid, share: number])[] {
     const wantedBy = ({ wanted, allotted, part }: Bid): number => (mayHave(part) ? wanted - allotted : 0);
-    const most = Math.max(permits, MOST_COMPARED);
-    const teams = this.#teams.first(most).map((team) => ({ team, bids: this.#bids.get(team)?.first(most) ?? [] }));
+    const maxCompared = Math.max(permits, MAX_COMPARED);
+    const teams = this.#teams.first(maxCompared).map((team) => ({ team, bids: this.#bids.get(team)?.first(maxCompared) ?? [] }));
     const claims = teams.map(({ team, bids }) => ({
       held: team.held,
       wanted: bids.reduce((sum, bid) => sum + wantedBy(bid), 0),

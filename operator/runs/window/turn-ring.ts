@@ -31,11 +31,11 @@ export class RoundRobin<T> {
   }
 
   /** The next members to be served, at most `maxCount`. */
-  first(most: number): readonly T[] {
+  first(maxCount: number): readonly T[] {
     const found: T[] = [];
     for (const part of [this.#now, this.#next]) {
       for (const one of part) {
-        if (found.length >= most) return found;
+        if (found.length >= maxCount) return found;
         found.push(one);
       }
     }

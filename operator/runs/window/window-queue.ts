@@ -21,7 +21,7 @@ const priorities = [9, 8, 7, 6, 5, 4, 3, 2, 1, 0] as const;
  * Maximum number of waiting messages from other senders that this engine's runs may overtake. It also allows for a late
  * reading of the broker.
  */
-const MOST_STRANGERS = 16;
+const MAX_FOREIGN_MESSAGES = 16;
 /** Up to this many parked tasks without a key are not taken for those of a wide run. */
 const FEW_KEYLESS = 16;
 
@@ -54,7 +54,7 @@ export class QueueLimiter {
   #grantedSince = 0;
   #grantedBefore = 0;
   /** How many tasks were running at the last reading, if messages were waiting then. */
-  #mostAtWork = Infinity;
+  #runningAtLastReading = Infinity;
   /** Present for a queue with `perKey` or `unique`. */
   lines: KeyedQueueLoad | undefined;
 
@@ -99,8 +99,8 @@ export class QueueLimiter {
   }
 
   /** Grants the run its reserved permits, at most `maxCount`. */
-  grant(bid: Bid, most: number): number {
-    const granted = Math.min(bid.allotted, most);
+  grant(bid: Bid, maxCount: number): number {
+    const granted = Math.min(bid.allotted, maxCount);
     this.#keep(bid, bid.allotted - granted);
     bid.wanted -= granted;
     this.#held -= granted;
@@ -114,7 +114,7 @@ export class QueueLimiter {
     // In a keyed queue, an expedited message would overtake earlier messages with the same key.
     if (this.lines !== undefined) return 0;
     const facts = this.#facts({ slots, nowMs });
-    const hasStrangers = (this.#waiting ?? 0) > this.#inFlight + facts.endedLately + MOST_STRANGERS;
+    const hasStrangers = (this.#waiting ?? 0) > this.#inFlight + facts.endedLately + MAX_FOREIGN_MESSAGES;
     const mayGo = !hasStrangers && this.#isBehind(part, { slots, nowMs });
     const ahead = mayGo ? Math.min(count, this.#ahead.allowanceFor(part.inFlight === 1, this.#usable(slots), nowMs)) : 0;
     this.#ahead.add(part, ahead, nowMs);
@@ -147,7 +147,7 @@ export class QueueLimiter {
   /** Records a reading of the broker. It may or may not include what was granted while the reading was in progress. */
   recordWaiting(waiting: number): void {
     this.#waiting = waiting;
-    this.#mostAtWork = waiting === 0 ? Infinity : Math.max(1, this.#inFlight - waiting);
+    this.#runningAtLastReading = waiting === 0 ? Infinity : Math.max(1, this.#inFlight - waiting);
     this.#grantedBefore = this.#grantedSince;
     this.#grantedSince = 0;
   }
@@ -167,8 +167,8 @@ export class QueueLimiter {
     }
     // Narrow runs need not wait until a wide one frees capacity. While nobody takes messages, as when all workers have
     // long tasks, only a fixed number may exceed the limit, however many runs there are.
-    const most = allowedAhead(slots);
-    const places = Math.min(this.#ahead.allowanceFor(true, this.#usable(slots), nowMs) - this.#allotted, capacity() + most);
+    const maxCount = allowedAhead(slots);
+    const places = Math.min(this.#ahead.allowanceFor(true, this.#usable(slots), nowMs) - this.#allotted, capacity() + maxCount);
     const urgent = places > 0 ? open.find(({ isEmpty }) => !isEmpty) : undefined;
     const mayGoAhead = (part: Part): boolean =>
       this.#ahead.allowanceFor(part.inFlight === 0, this.#usable(slots), nowMs) > 0 &&
@@ -218,7 +218,7 @@ export class QueueLimiter {
    * few. If half of all slots could then be expedited, the messages behind would never start.
    */
   #usable(slots = 0): number {
-    return Math.min(slots, this.#mostAtWork);
+    return Math.min(slots, this.#runningAtLastReading);
   }
 
   #facts({ slots, nowMs }: Now): BackpressureFacts {

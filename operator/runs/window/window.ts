@@ -77,11 +77,11 @@ export class Backpressure {
    * Returns how many attempts the run may publish now, at most `maxCount`. They count as published unless their permits
    * are released.
    */
-  grant(run: string, queueName: string, priority: number, most: number): number {
+  grant(run: string, queueName: string, priority: number, maxCount: number): number {
     const part = this.#runs.get(run)?.get(queueName);
     const bid = part?.bids.get(priority);
     if (part === undefined || bid === undefined) return 0;
-    return this.#queueOf(queueName).grant(bid, most);
+    return this.#queueOf(queueName).grant(bid, maxCount);
   }
 
   /** How many of the `count` messages that were just granted go to the front of the queue. */

@@ -11,7 +11,7 @@ test('a waiting message with a large argument shows its own task', () => {
   const draft = { id: 'a', task: 'train', argsText, kwargsText: '{}' as JsonText, queue: 'gpu', deliveryTag: 'tag' };
   const text = encodeTaskMessage(withMarkedValues(draft));
   expect(text).toContain('"task":"arpeggio.with_large_values"');
-  expect(factsOf({ text, isCut: false }, { mostCharacters: 1_000 })).toMatchObject({ task: 'train' });
+  expect(factsOf({ text, isCut: false }, { maxCharacters: 1_000 })).toMatchObject({ task: 'train' });
 });
 
 test('a result that has the text of a kept reference is none, unless its worker says so', () => {

@@ -11,8 +11,8 @@ function specOf(value: object): WorkflowSpec {
   return parsed.value;
 }
 
-function drawn(value: object, mostChildren = 40): string {
-  return treeRows(graphOf(specOf(value)), { mostChildren })
+function drawn(value: object, maxChildren = 40): string {
+  return treeRows(graphOf(specOf(value)), { maxChildren })
     .map(({ lead, element, hidden }) =>
       element === undefined ? `${lead}${hidden ?? 0} more` : `${lead}${rowText(element)}`,
     )
@@ -57,7 +57,7 @@ describe('the tree of a graph', () => {
 
   test('shows first what matters more, in the order of the file', () => {
     const root = graphOf(specOf({ group: [{ task: 'a' }, { task: 'b' }, { task: 'c' }] }));
-    const rows = treeRows(root, { mostChildren: 2, mattersMore: ({ label }) => (label === 'c' ? 1 : 0) });
+    const rows = treeRows(root, { maxChildren: 2, mattersMore: ({ label }) => (label === 'c' ? 1 : 0) });
     expect(rows.map(({ element }) => element?.label)).toEqual(['group', 'a', 'c', undefined]);
   });
 });

@@ -20,7 +20,7 @@ async function idleOperator() {
       reflectors: { taskQueues, pods: { group: () => [] } },
       objectless: { isLoaded: () => true },
       engines: { held: () => countsOf(world.held), scheduled: () => new Map() },
-      ports: { pollEveryMs: POLL_MS, readDepths: read },
+      ports: { pollIntervalMs: POLL_MS, readDepths: read },
     },
   );
   const hasMessages = () =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mostParked, type KeyedQueueLoad } from '#core/workflow/decide/share-window.ts';
+import { maxParkedMessages, type KeyedQueueLoad } from '#core/workflow/decide/share-window.ts';
 import { usualPriority, Backpressure } from '#operator/runs/window/window.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
@@ -26,7 +26,7 @@ function openWindow(lines: Partial<KeyedQueueLoad>) {
 
 test('a map of a million tasks that wait for their key parks a bounded number, and other runs still get in', () => {
   const { fill } = openWindow({});
-  expect(fill('loud', 1_000_000)).toBe(mostParked + 10);
+  expect(fill('loud', 1_000_000)).toBe(maxParkedMessages + 10);
   expect(fill('quiet', 3)).toBe(3);
   // Two portions of the 36 messages that may wait.
   expect(fill('also loud', 1_000_000)).toBe(72);

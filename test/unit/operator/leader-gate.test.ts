@@ -105,7 +105,7 @@ describe('the leader gate', () => {
     await start();
     server.answersAfterMs = 0;
     await clock.turn(10_000);
-    expect(terms).toEqual([{ fromMs: 4_500 + leaseTimes.retryEveryMs }]);
+    expect(terms).toEqual([{ fromMs: 4_500 + leaseTimes.retryIntervalMs }]);
   });
 
   test('counts from when it asked for the Lease, for others may have seen it taken by then', async () => {
@@ -147,7 +147,7 @@ async function standBy() {
 describe('a standby', () => {
   test('takes the place of a holder that was killed in less than five seconds', async () => {
     const { heldMs } = await standBy();
-    expect(await heldMs(leaseTimes.retryEveryMs * 1.2, 60_000)).toBeLessThan(5_000);
+    expect(await heldMs(leaseTimes.retryIntervalMs * 1.2, 60_000)).toBeLessThan(5_000);
   });
 
   test('leaves a holder its place for longer when it looks late itself: that one is as short of time', async () => {

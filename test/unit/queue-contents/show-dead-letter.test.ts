@@ -27,7 +27,7 @@ function entryOf(letter: string, isLong = false): ListEntry {
   return { mark: '0123456789ab', bytes, head: letter.slice(0, 200), tail: letter.slice(-1_500) };
 }
 
-const show = (entry: ListEntry, mostCharacters = 20) => showDeadLetter(entry, place, { mostCharacters }).object;
+const show = (entry: ListEntry, maxCharacters = 20) => showDeadLetter(entry, place, { maxCharacters }).object;
 
 describe('a dead letter', () => {
   const letter = (text: string): string => JSON.stringify({ reason: 'Poison', message: 'It "died".', at, text });

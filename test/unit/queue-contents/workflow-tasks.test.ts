@@ -31,7 +31,7 @@ function shown(
   ...found: Parameters<typeof find> extends [Run, ...infer Rest] ? Rest : never
 ): WorkflowTask[] {
   const times = new TaskTimes(run.view.plan, run.view.state, []);
-  const details = { times, queueOf: () => 'default', mostCharacters: 256, isAlone: false };
+  const details = { times, queueOf: () => 'default', maxCharacters: 256, isAlone: false };
   return find(run, ...found).tasks.map((task) => showWorkflowTask(run, task, details));
 }
 

@@ -12,7 +12,7 @@ import { TaskWorker } from '#worker/runtime/worker.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
-function held(bounds: { most: number; mostText: number }) {
+function held(bounds: { most: number; maxTextLength: number }) {
   const clock = new HandClock();
   const startMs = clock.nowMs();
   const delayed = new Delayed(bounds, {
@@ -29,7 +29,7 @@ function held(bounds: { most: number; mostText: number }) {
 
 describe('messages that wait for their eta', () => {
   test('come when they are due', async () => {
-    const { clock, due, hold, delayed } = held({ most: 9, mostText: 99 });
+    const { clock, due, hold, delayed } = held({ most: 9, maxTextLength: 99 });
     for (const [id, ms] of [
       ['b', 200],
       ['a', 100],
@@ -46,7 +46,7 @@ describe('messages that wait for their eta', () => {
   });
 
   test('are held as far as there is room, those that are due first', () => {
-    const { hold, delayed } = held({ most: 2, mostText: 99 });
+    const { hold, delayed } = held({ most: 2, maxTextLength: 99 });
     expect([hold('late', 300), hold('later', 400)]).toEqual([[], []]);
     expect(hold('latest', 500)).toEqual(['latest']);
     expect(hold('soon', 100)).toEqual(['later']);
@@ -58,7 +58,7 @@ describe('messages that wait for their eta', () => {
   });
 
   test('take room by their length, but one always has it', () => {
-    const { hold, delayed } = held({ most: 9, mostText: 10 });
+    const { hold, delayed } = held({ most: 9, maxTextLength: 10 });
     expect(hold('huge', 300, 'x'.repeat(50))).toEqual([]);
     expect(hold('small', 100, 'xx')).toEqual(['huge']);
     expect(hold('small2', 200, 'xxxxxxxx')).toEqual([]);
@@ -104,7 +104,7 @@ describe('messages that wait for their eta', () => {
         ...systemClock,
         newId: () => `n${(last += 1)}`,
       },
-      { queues: ['q'], concurrency: 2, hostname: 'w@h', trackStarted: false, delayed: { most: 3, mostText: 9_999 } },
+      { queues: ['q'], concurrency: 2, hostname: 'w@h', trackStarted: false, delayed: { most: 3, maxTextLength: 9_999 } },
     );
     const ids = Array.from({ length: 1_540 }, (_each, index) =>
       index < 30 ? `eta${index}` : index < 1_530 ? `far${index}` : `now${index}`,
@@ -212,6 +212,6 @@ describe('messages that wait for their eta', () => {
     worker.start();
     await expect.poll(() => claimed.length).toBeGreaterThanOrEqual(24);
     await worker.drain(1_000);
-    expect(Math.max(...claimed)).toBeLessThanOrEqual(delayedBounds.mostText);
+    expect(Math.max(...claimed)).toBeLessThanOrEqual(delayedBounds.maxTextLength);
   });
 });

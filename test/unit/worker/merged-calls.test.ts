@@ -4,7 +4,7 @@ import { binaryHeader, encodeBinaryValue } from '#core/celery/binary-value.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { celeryException } from '#core/celery/exception.ts';
 import { valuesAboveHeader } from '#core/celery/large-value.ts';
-import { mergedHeader, MOST_MERGED_RESULT_BYTES, uniqueHeader } from '#core/celery/merged-call.ts';
+import { mergedHeader, MAX_MERGED_RESULT_BYTES, uniqueHeader } from '#core/celery/merged-call.ts';
 import { keyHeader, onLostHeader } from '#core/celery/task-message.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
 import { settle } from '#core/execution/settle.ts';
@@ -78,7 +78,7 @@ describe('a survivor', () => {
   test.each<[string, EndOutcome]>([
     ['is tried again on other workers', { kind: 'Poisonous', deaths: 1, isTriedElsewhere: true }],
     ['was not stored', { ...boom, kind: 'Failed', exception: celeryException('ValueNotStored') }],
-    ['has more than 8 MiB', { kind: 'Succeeded', resultText: json('x'.repeat(MOST_MERGED_RESULT_BYTES)) }],
+    ['has more than 8 MiB', { kind: 'Succeeded', resultText: json('x'.repeat(MAX_MERGED_RESULT_BYTES)) }],
   ])('leaves a failure for older calls in place of an outcome that %s', async (reason, outcome) => {
     const [, text] = (await reportOf(outcome))?.split('Unshared ') ?? [];
     const messageText: unknown = expect.stringContaining(

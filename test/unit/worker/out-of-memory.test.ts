@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { mostDeathsHeader } from '#core/celery/task-message.ts';
+import { maxDeathsHeader } from '#core/celery/task-message.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { systemClock } from '#io/system-clock.ts';
@@ -33,7 +33,7 @@ async function run(outcome: Outcome, headers: ReadonlyMap<string, JsonText>): Pr
 test('a task that needs more memory than its thread has goes to the queue of retry.escalateTo, if there is one', async () => {
   const lost: Outcome = { kind: 'Lost', message: 'no' };
   const outOfMemory: Outcome = { ...lost, isOutOfMemory: true };
-  const escalates = new Map([[mostDeathsHeader, '1' as JsonText]]);
+  const escalates = new Map([[maxDeathsHeader, '1' as JsonText]]);
   expect(await run(outOfMemory, escalates)).toEqual({
     kind: 'Poisonous',
     deaths: 1,

@@ -1,4 +1,4 @@
-import { MOST_DEATHS } from '#core/celery/redelivery.ts';
+import { MAX_DEATHS } from '#core/celery/redelivery.ts';
 import type { Chance } from '../../simulation/kernel/chance.ts';
 import { readCalls } from './journal.ts';
 import type { Place } from './place.ts';
@@ -34,7 +34,7 @@ function hasTaskOnLastTry(place: Place): boolean {
   return [...readCalls(place.journal()).values()].some(
     (calls) =>
       calls.every(({ endedMs }) => endedMs === undefined) &&
-      calls.filter(({ start }) => place.runner.deaths.has(start)).length === MOST_DEATHS - 1,
+      calls.filter(({ start }) => place.runner.deaths.has(start)).length === MAX_DEATHS - 1,
   );
 }
 

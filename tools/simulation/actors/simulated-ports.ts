@@ -46,13 +46,13 @@ export class SimulatedPorts {
   }
 
   /** Where no pool is scaled, the queues of tasks are not read. */
-  #depths(): Pick<TermPorts, 'readDepths' | 'pollEveryMs'> {
+  #depths(): Pick<TermPorts, 'readDepths' | 'pollIntervalMs'> {
     const { pool, broker, sentTasks } = this.#around;
     const linkTo = (server: FakeRedis): Link => this.#linkTo(server, failures.broker);
     if (pool !== undefined) return pool.termPorts(this.#actor, linkTo);
     if (sentTasks !== undefined) return canvasDepths(broker, linkTo(broker));
     return {
-      pollEveryMs: Infinity,
+      pollIntervalMs: Infinity,
       readDepths: () => Promise.resolve({ waiting: new Map(), held: new Map(), leases: [] }),
     };
   }

@@ -67,14 +67,14 @@ export class AheadJudge {
   /** The Deployment has lost its last pod. */
   emptied(allowed: Allowed<'P28'>): void {
     if (this.#guessedAtMs === -Infinity || this.#holding.length > 0) return;
-    const { scaleDownDelayMs, idleTimeoutMs, pollEveryMs } = this.#swarm;
-    const delayMs = pollEveryMs + Math.max(1_000, scaleDownDelayMs, idleTimeoutMs);
+    const { scaleDownDelayMs, idleTimeoutMs, pollIntervalMs } = this.#swarm;
+    const delayMs = pollIntervalMs + Math.max(1_000, scaleDownDelayMs, idleTimeoutMs);
     const keptUntilMs = this.#demandAtMs + delayMs;
     const lateMs = this.#world.timeline.nowMs - Math.max(keptUntilMs, this.#guessedAtMs);
     const why = (): string =>
       `the last pod went ${lateMs} ms after its guess and the delays of the last task were over`;
     const { oracle, timeline } = this.#world;
-    oracle.hold('P28', lateMs <= this.#lagMs + 2 * pollEveryMs, why, {
+    oracle.hold('P28', lateMs <= this.#lagMs + 2 * pollIntervalMs, why, {
       ...allowed,
       // A new leader begins the delays of the pool anew.
       UnevenAfterFault: oracle.aftermath.touches(anyFault, timeline.nowMs - delayMs),

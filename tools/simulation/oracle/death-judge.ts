@@ -1,4 +1,4 @@
-import { mostDeathsHeader } from '#core/celery/task-message.ts';
+import { maxDeathsHeader } from '#core/celery/task-message.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { hindering } from './aftermath.ts';
@@ -34,7 +34,7 @@ function textOf({ alone, among, asked }: Past): string {
 }
 
 function mostDeathsOf(text: string): number {
-  return text.includes(`"${mostDeathsHeader}"`) ? 1 : mostDeaths;
+  return text.includes(`"${maxDeathsHeader}"`) ? 1 : mostDeaths;
 }
 
 /**

@@ -144,7 +144,7 @@ export class PoolJudge {
   }
 
   #judgePause(claimedAfterMs: number): void {
-    const isKept = claimedAfterMs <= pausedWithinMs + 2 * this.#swarm.pollEveryMs;
+    const isKept = claimedAfterMs <= pausedWithinMs + 2 * this.#swarm.pollIntervalMs;
     this.#hold('P29', isKept, () => `a pod took a task ${claimedAfterMs} ms after the pool was paused`, {
       OldWorkers: !this.#swarm.canRest,
       LateAfterFault: this.#world.oracle.aftermath.lasts(delayingPause),
@@ -285,7 +285,7 @@ export class PoolJudge {
   }
 
   get #readsOfLate(): readonly Read[] {
-    return this.#reads.filter(({ atMs }) => atMs >= this.#nowMs - 2 * this.#swarm.pollEveryMs - 1_000);
+    return this.#reads.filter(({ atMs }) => atMs >= this.#nowMs - 2 * this.#swarm.pollIntervalMs - 1_000);
   }
 
   /** P28: pods come for tasks that may begin soon and for the guesses in the status, and for no others. */
@@ -398,7 +398,7 @@ export class PoolJudge {
 
   /** Operators have acted on all edits up to this moment. Pods go only after it was read that they take nothing more. */
   get #heardUpToMs(): number {
-    return this.#world.oracle.aftermath.heardUpToMs(anyFault, 1_000 + 2 * this.#swarm.pollEveryMs);
+    return this.#world.oracle.aftermath.heardUpToMs(anyFault, 1_000 + 2 * this.#swarm.pollIntervalMs);
   }
 
   #hold<P extends PromiseName>(promise: P, isKept: boolean, why: () => string, allowed: Allowed<P> = {}): void {

@@ -37,7 +37,7 @@ export const aheadBugs: Readonly<Record<string, PlantedBug>> = {
 };
 
 function ahead(drawn: Swarm, startAheadMs: number): Swarm {
-  const quiet = { edits: 0, limits: undefined, pause: undefined, pollEveryMs: 250 };
+  const quiet = { edits: 0, limits: undefined, pause: undefined, pollIntervalMs: 250 };
   const delays = { scaleDownDelayMs: 0, idleTimeoutMs: 40_000 };
   const pool = drawn.pool && { ...drawn.pool, ...quiet, ...delays };
   const calm = { queueComesLate: false, latencyMs: 1, deletes: 0, deadlines: 0, retries: 0 };

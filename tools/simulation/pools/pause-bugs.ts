@@ -74,7 +74,7 @@ function pausedWhileBusy(drawn: Swarm): Swarm {
     limits: undefined,
     releasesAtMs: undefined,
     startMs: 50,
-    pollEveryMs: 250,
+    pollIntervalMs: 250,
   };
   const pool = drawn.pool && { ...drawn.pool, ...changes, pause: { fromMs: 4_000, toMs: 30_000 } };
   return { ...drawn, ...calm, pool, taskMs: 3_000, size: { ...drawn.size, wide: 20, timers: 0 } };

@@ -22,6 +22,6 @@ export type PoolBroker = Pick<
 /** What an operator needs that scales a pool. */
 export interface PoolPorts {
   /** How one operator reads depths. */
-  termPorts(client: Actor, linkTo: (server: FakeRedis) => Link): Pick<TermPorts, 'readDepths' | 'pollEveryMs'>;
+  termPorts(client: Actor, linkTo: (server: FakeRedis) => Link): Pick<TermPorts, 'readDepths' | 'pollIntervalMs'>;
   brokerOver(toBroker: Link): PoolBroker;
 }

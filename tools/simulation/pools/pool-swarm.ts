@@ -13,7 +13,7 @@ export interface PoolSwarm {
   readonly drainMs: number;
   /** From a pod's creation until its worker runs, usually. */
   readonly startMs: number;
-  readonly pollEveryMs: number;
+  readonly pollIntervalMs: number;
   /** How long a task usually takes: long ones meet pods that go. */
   readonly taskMs: number;
   /** How often its author changes the bounds. */
@@ -71,7 +71,7 @@ export function drawPool(chance: Chance): PoolSwarm {
     scaleDownDelayMs: chance.pick([0, 0, 1_000, 5_000, 30_000]),
     drainMs: chance.pick([1_000, 5_000, 30_000, 3_600_000]),
     startMs: chance.pick([50, 500, 3_000]),
-    pollEveryMs: chance.pick([250, 1_000, 3_000]),
+    pollIntervalMs: chance.pick([250, 1_000, 3_000]),
     taskMs: chance.pick([20, 300, 3_000, 10_000]),
     edits: chance.pick([0, 0, 1, 3]),
     canRest: chance.split('rest').happens(0.8),

@@ -205,12 +205,12 @@ export class PoolWorld implements PoolPorts {
     return new Violation('P8', `the pool does not come to rest: ${this.judge.describe(this.cluster.pods)}`);
   }
 
-  termPorts(client: Actor, linkTo: (server: FakeRedis) => Link): Pick<TermPorts, 'readDepths' | 'pollEveryMs'> {
+  termPorts(client: Actor, linkTo: (server: FakeRedis) => Link): Pick<TermPorts, 'readDepths' | 'pollIntervalMs'> {
     const { broker, home } = this.#world;
     const toBroker = linkTo(broker);
     const toHome = broker === home ? toBroker : linkTo(home);
     return {
-      pollEveryMs: this.#swarm.pollEveryMs,
+      pollIntervalMs: this.#swarm.pollIntervalMs,
       readDepths: this.#plant((_, question) => this.#read(question, { client, toBroker, toHome })),
     };
   }

@@ -50,7 +50,7 @@ export function linkedObjectless(redis: FakeRedis, link: Link): CanvasRunStore {
 }
 
 /** Reads the depth of the queue for canvases, and of no other. */
-export function canvasDepths(redis: FakeRedis, link: Link): Pick<TermPorts, 'readDepths' | 'pollEveryMs'> {
+export function canvasDepths(redis: FakeRedis, link: Link): Pick<TermPorts, 'readDepths' | 'pollIntervalMs'> {
   const read = () => ({ waiting: new Map([[canvasQueue, redis.data.canvases.length]]), held: new Map(), leases: [] });
-  return { pollEveryMs: 250, readDepths: () => link.call('read depths', read) };
+  return { pollIntervalMs: 250, readDepths: () => link.call('read depths', read) };
 }

@@ -1,9 +1,9 @@
 import { run48Of } from '#core/base/task-id.ts';
 import type { StoredCanvasRun } from '#core/resources/objectless-run.ts';
 import {
-  droppedAtOnce,
+  trimBatchSize,
   endListOf,
-  owedAtOnce,
+  promisedBatchSize,
   rememberedMs,
   rememberedNames,
   type CanvasRunTransaction,
@@ -80,7 +80,7 @@ export class MemoryObjectlessStore implements CanvasRunStore {
       end === undefined ? [] : [{ name, isOwed, atMs: end.atMs }],
     );
     const unpaid = [...entries.values(), ...finished].filter(({ isOwed }) => isOwed === true).sort(oldestFirst);
-    const owed = unpaid.slice(0, owedAtOnce).map(({ name }) => name);
+    const owed = unpaid.slice(0, promisedBatchSize).map(({ name }) => name);
     const hasRecords = records.entries.size > 0;
     return Promise.resolve({ revision, hasRecords, hasReleased: false, asked: [...asked.values()], owed });
   }
@@ -88,7 +88,7 @@ export class MemoryObjectlessStore implements CanvasRunStore {
   trim({ nowMs, succeeded, failed, bytes }: CanvasRunRetention): Promise<number> {
     const { entries, apart } = this.data;
     const before = entries.size;
-    const drop = ({ name }: Entry): boolean => before - entries.size < droppedAtOnce && entries.delete(name);
+    const drop = ({ name }: Entry): boolean => before - entries.size < trimBatchSize && entries.delete(name);
     const size = (): number =>
       [...entries.values()].reduce(
         (sum, { uid, head, spec }) => sum + head.length + spec.length + (apart.get(uid)?.length ?? 0),

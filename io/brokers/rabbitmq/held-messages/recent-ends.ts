@@ -3,7 +3,7 @@
 import { processTimers } from '../../../process-timers.ts';
 import type { Finished } from './message-books.ts';
 
-const MOST = 10_000;
+const CAPACITY = 10_000;
 /** An unresponsive connection is closed within this time. */
 const UNSURE_MS = 120_000;
 
@@ -15,7 +15,7 @@ export class RecentEnds {
 
   add({ tag, call }: End): void {
     this.#ends[this.#next] = { tag, call, atMs: processTimers.nowMs() };
-    this.#next = (this.#next + 1) % MOST;
+    this.#next = (this.#next + 1) % CAPACITY;
   }
 
   takeAll(): readonly End[] {

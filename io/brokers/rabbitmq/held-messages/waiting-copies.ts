@@ -29,8 +29,8 @@ export class WaitingCopies<Message> {
   }
 
   /** Removes and returns the copies that are due for a recheck. */
-  takeDue(most: number, nowMs = processTimers.nowMs()): readonly Message[] {
-    const due = [...this.#waiting].filter(([, { dueMs }]) => dueMs <= nowMs).slice(0, most);
+  takeDue(maxMessages: number, nowMs = processTimers.nowMs()): readonly Message[] {
+    const due = [...this.#waiting].filter(([, { dueMs }]) => dueMs <= nowMs).slice(0, maxMessages);
     for (const [message, { cancel }] of due) {
       cancel();
       this.#waiting.delete(message);

@@ -19,7 +19,7 @@ const [FAILED_MS, FORBIDDEN_MS] = [1_000, 30_000];
 /** RabbitMQ closes the channel of a message that is not acknowledged within 30 minutes. */
 const HOLD_MS = 15 * 60_000;
 /** Limits of the consumer's prefetch. It is lower if messages are large, or little capacity remains. */
-const [MOST_AHEAD, BYTES_AHEAD] = [128, 4 * 1024 * 1024];
+const [MAX_PREFETCH, BYTES_AHEAD] = [128, 4 * 1024 * 1024];
 
 export interface QueueParkerOptions extends ParkMessagesOptions {
   readonly transport: Pick<AmqpTransport, 'tap' | 'count'>;
@@ -44,7 +44,7 @@ export class QueueParker {
   readonly #end = new AbortController();
   #presence: Presence = {};
   #consumer: { readonly prefetch: number; readonly end: AbortController } | undefined;
-  #longest = 1;
+  #largestMessageBytes = 1;
   #wake: () => void = () => undefined;
 
   constructor(options: QueueParkerOptions) {
@@ -176,16 +176,16 @@ export class QueueParker {
 
   #add(deliveries: readonly AmqpDelivery[]): void {
     // The maximum decays, so one large message is forgotten after a few hundred small ones.
-    for (const { text } of deliveries) this.#longest = Math.max(text.length, this.#longest * 0.99);
+    for (const { text } of deliveries) this.#largestMessageBytes = Math.max(text.length, this.#largestMessageBytes * 0.99);
     this.#messages.add(deliveries);
   }
 
   /** The prefetch is a power of two, so that it seldom changes. */
   #prefetchFor(freeBytes: number): number {
-    const fitting = Math.min(freeBytes, BYTES_AHEAD) / this.#longest;
+    const fitting = Math.min(freeBytes, BYTES_AHEAD) / this.#largestMessageBytes;
     // The size of the messages is unknown until one has arrived.
-    const most = this.#longest > 1 ? MOST_AHEAD : 1;
-    return freeBytes <= 0 ? 0 : Math.min(most, 2 ** Math.floor(Math.log2(Math.max(1, fitting))));
+    const maxPrefetch = this.#largestMessageBytes > 1 ? MAX_PREFETCH : 1;
+    return freeBytes <= 0 ? 0 : Math.min(maxPrefetch, 2 ** Math.floor(Math.log2(Math.max(1, fitting))));
   }
 
   #listen(tap: QueueTap, freeBytes: number): void {

@@ -109,8 +109,8 @@ function parseStoredRules(rules: Flat, failed: Flat): ReadonlyMap<string, Stored
   const stored = new Map<string, StoredRules>();
   for (const [queue, text, waitMs] of partsOf(rules, 3))
     stored.set(String(queue), { text: String(text), nextInMs: Number(waitMs) });
-  for (const [queue, most] of partsOf(failed, 2))
-    stored.set(String(queue), { text: '', nextInMs: 0, ...stored.get(String(queue)), keptFailures: Number(most) });
+  for (const [queue, maxDeadLetters] of partsOf(failed, 2))
+    stored.set(String(queue), { text: '', nextInMs: 0, ...stored.get(String(queue)), keptFailures: Number(maxDeadLetters) });
   return stored;
 }
 

@@ -10,7 +10,7 @@ interface RedisLocation {
   readonly prefix: string;
 }
 
-const MOST_DROPS = 100;
+const MAX_DROPS = 100;
 
 /** The messages that one call has removed from a queue. The name is a UUID, a space and the queue. */
 export function dropNamed({ client, prefix }: RedisLocation, name: string): Drop {
@@ -29,7 +29,7 @@ export function dropNamed({ client, prefix }: RedisLocation, name: string): Drop
 /** Returns some unfinished drops that started at least `forSeconds` ago. */
 export async function dropsLeft(location: RedisLocation, forSeconds: number): Promise<readonly Drop[]> {
   const { client, prefix } = location;
-  const found = await answered(client.zrange(new BrokerKeys(prefix).drops, '0', String(MOST_DROPS - 1), 'WITHSCORES'));
+  const found = await answered(client.zrange(new BrokerKeys(prefix).drops, '0', String(MAX_DROPS - 1), 'WITHSCORES'));
   if (found.length === 0) return [];
   const [now] = await answered(client.time());
   const names = found.filter((_each, at) => at % 2 === 0 && Number(found[at + 1]) <= Number(now) - forSeconds);

@@ -10,8 +10,8 @@ import { contentsOnRedis } from '../redis-contents.ts';
 
 /** One call takes Redis about a millisecond. */
 const KEYS_A_CALL = 1_000;
-const MOST_CALLS = 2_000;
-const MOST_QUEUES = 500;
+const MAX_SCAN_CALLS = 2_000;
+const MAX_QUEUES = 500;
 /** The exchanges and queues of Celery's remote control and events. */
 const notForTasks = /(^|\.)pidbox$|^celeryev(\.|$)/;
 /** Celery sends a task without a route to the exchange and queue of this name. */
@@ -36,18 +36,18 @@ interface Search {
 export async function otherQueuesOnRedis(
   options: QueueListsOptions,
   known: ReadonlySet<string>,
-  mostCalls = MOST_CALLS,
+  mostCalls = MAX_SCAN_CALLS,
 ): Promise<OtherQueues> {
   const queues: OtherQueues['queues'][number][] = [];
   const names = new Set<string>();
   try {
     const gap = await collectQueues(options, { known, names, mostCalls });
     const others = [...names].filter((name) => !known.has(name) && !notForTasks.test(name)).sort();
-    for (const name of others.slice(0, MOST_QUEUES)) {
+    for (const name of others.slice(0, MAX_QUEUES)) {
       const waiting = await countTasks(options, name).catch(unlessWrongType(0));
       if (waiting > 0) queues.push({ name, waiting });
     }
-    return { queues, ...(others.length > MOST_QUEUES ? tooManyKeys : gap) };
+    return { queues, ...(others.length > MAX_QUEUES ? tooManyKeys : gap) };
   } catch (error) {
     if (!(error instanceof BrokerUnavailable)) throw error;
     return { queues, unseen: error.message };
@@ -89,7 +89,7 @@ async function collectBound(
   const { client, prefix, told } = options;
   const keys = new BrokerKeys(prefix);
   const reading = exchanges.map(async (exchange) => {
-    const read = client.srandmember(keys.binding(exchange), MOST_QUEUES + 1);
+    const read = client.srandmember(keys.binding(exchange), MAX_QUEUES + 1);
     for (const binding of await answered(read).catch(unlessWrongType([]))) {
       // A binding is a routing key, a pattern and a queue. If the separator is unknown, the exchange's name is used
       // instead.
